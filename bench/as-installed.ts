@@ -1,8 +1,8 @@
 /** Runs quorate as a shell does, with the same Node as the bench. */
 import { dirname } from "node:path";
-import { execute, type Ended } from "../test/lab/execute.js";
-import { main } from "./measured-build.js";
-import { options } from "./options.js";
+import { execute, type Ended } from "../test/lab/execute.ts";
+import { main } from "./measured-build.ts";
+import { options } from "./options.ts";
 
 /** Runs `quorate ARGS` in a folder. @throws Error when it fails */
 export async function quorate(folder: string, ...args: readonly string[]): Promise<Ended> {

@@ -1,5 +1,5 @@
 /** Retries requests that etcd refuses only temporarily. */
-import { EtcdError } from "../src/adapters/etcd/cluster.js";
+import { EtcdError } from "../src/adapters/etcd/cluster.ts";
 
 /** Retries every few milliseconds. @throws the last error after two minutes */
 export async function asSoonAsAllowed<T>(request: () => Promise<T>): Promise<T> {

@@ -1,5 +1,5 @@
-import { openClient } from "../test/etcd-client/client.js";
-import type { Identity } from "./anchors/raw-read.js";
+import { openClient } from "../test/etcd-client/client.ts";
+import type { Identity } from "./anchors/raw-read.ts";
 
 /** As `endpoint health` does. That puts an entry into the WAL which the database does not record. */
 export async function askForAlarms(url: string, identity: Identity): Promise<void> {

@@ -5,12 +5,12 @@
 import { mkdirSync, writeFileSync } from "node:fs";
 import { cpus, loadavg } from "node:os";
 import { join } from "node:path";
-import { project } from "../test/lab/folders.js";
-import { Queue } from "../test/runner/queue.js";
-import { cases, type Case } from "./cases.js";
-import { evaluate, type EvaluatedFigure } from "./measure.js";
-import { exitWithUsage, options } from "./options.js";
-import { table } from "./report.js";
+import { project } from "../test/lab/folders.ts";
+import { Queue } from "../test/runner/queue.ts";
+import { cases, type Case } from "./cases.ts";
+import { evaluate, type EvaluatedFigure } from "./measure.ts";
+import { exitWithUsage, options } from "./options.ts";
+import { table } from "./report.ts";
 
 const runs = options.runs === undefined ? undefined : Number(options.runs);
 if (runs !== undefined && !(Number.isInteger(runs) && runs > 0))

@@ -1,11 +1,11 @@
 /** Runs clients of a local cluster, in a separate process, while the cluster is changed. */
 import { spawn, type ChildProcess } from "node:child_process";
-import type { ProcessOptions } from "../test/workload/process.js";
-import type { Verdict } from "../src/jobs/drill/verdict.js";
-import { verdictLine } from "../test/workload/verdict-line.js";
-import { clientOptions, startClients } from "../test/workload/child.js";
-import type { LocalCluster } from "./local-cluster.js";
-import { timed } from "./measure.js";
+import type { ProcessOptions } from "../test/workload/process.ts";
+import type { Verdict } from "../src/jobs/drill/verdict.ts";
+import { verdictLine } from "../test/workload/verdict-line.ts";
+import { clientOptions, startClients } from "../test/workload/child.ts";
+import type { LocalCluster } from "./local-cluster.ts";
+import { timed } from "./measure.ts";
 
 /** Milliseconds between the start of the clients and the change. */
 const warmUpMs = 1_000;

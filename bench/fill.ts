@@ -1,7 +1,7 @@
 /** Fills a cluster's database with half a gigabyte of data. */
-import { op, openClient } from "../test/etcd-client/client.js";
-import { asSoonAsAllowed } from "./as-soon-as-allowed.js";
-import type { Identity } from "./anchors/raw-read.js";
+import { op, openClient } from "../test/etcd-client/client.ts";
+import { asSoonAsAllowed } from "./as-soon-as-allowed.ts";
+import type { Identity } from "./anchors/raw-read.ts";
 
 /** Number of keys; with values of 2 kB, the database has 494 MB. QUORATE_BENCH_MB sets another size. */
 const keys = 240 * Number(process.env["QUORATE_BENCH_MB"] ?? 500);

@@ -1,7 +1,7 @@
 /** Clients that only open connections: each one does a new mutual TLS handshake and sends one small request. */
 import { Agent, get } from "node:https";
 import { connect } from "node:tls";
-import type { Identity } from "./anchors/raw-read.js";
+import type { Identity } from "./anchors/raw-read.ts";
 
 export interface Handshakes {
   readonly tried: number;

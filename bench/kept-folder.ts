@@ -1,6 +1,6 @@
 /** A copy of a folder, from which every run begins. Copying a cluster is much faster than filling a new one. */
 import { rmSync } from "node:fs";
-import { must } from "../test/lab/execute.js";
+import { must } from "../test/lab/execute.ts";
 
 const timeout = 600_000;
 const keptPathOf = (folder: string): string => `${folder}.kept`;

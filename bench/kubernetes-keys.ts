@@ -1,8 +1,8 @@
 /** Fills a cluster with keys as Kubernetes has them: long names below `/registry`, and values of 700 bytes. */
 import { randomBytes } from "node:crypto";
-import { op, openClient } from "../test/etcd-client/client.js";
-import type { Identity } from "./anchors/raw-read.js";
-import { asSoonAsAllowed } from "./as-soon-as-allowed.js";
+import { op, openClient } from "../test/etcd-client/client.ts";
+import type { Identity } from "./anchors/raw-read.ts";
+import { asSoonAsAllowed } from "./as-soon-as-allowed.ts";
 
 /**
  * The sizes to measure, the smallest first: databases of about 50 and 500 MB. QUORATE_BENCH_KEYS sets others, such as

@@ -2,15 +2,15 @@
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { loadSpec } from "../src/index.js";
-import { execute, must, until, type Ended } from "../test/lab/execute.js";
-import { project } from "../test/lab/folders.js";
-import { etcdFolder } from "../test/support/etcd-binaries.js";
-import { isProcess, startOf } from "../test/lab/process.js";
-import { freePorts } from "../test/support/free-ports.js";
-import type { Identity } from "./anchors/raw-read.js";
-import { main } from "./measured-build.js";
-import { peakMegabytes, reportingMemory } from "./peak-memory.js";
+import { loadSpec } from "../src/index.ts";
+import { execute, must, until, type Ended } from "../test/lab/execute.ts";
+import { project } from "../test/lab/folders.ts";
+import { etcdFolder } from "../test/support/etcd-binaries.ts";
+import { isProcess, startOf } from "../test/lab/process.ts";
+import { freePorts } from "../test/support/free-ports.ts";
+import type { Identity } from "./anchors/raw-read.ts";
+import { main } from "./measured-build.ts";
+import { peakMegabytes, reportingMemory } from "./peak-memory.ts";
 
 export const version = "3.5.30";
 /** Cache for binaries, which is filled before the measurements. */

@@ -1,10 +1,10 @@
 /** The build of quorate that the bench measures: this checkout's, or that of `--release`. */
 import { join } from "node:path";
-import { project } from "../test/lab/folders.js";
-import { releaseFolder } from "../test/releases/build-release.js";
-import { bundleRelease, quickMain } from "../test/releases/bundle-release.js";
-import { buildReleases, releasedCommits } from "../test/releases/releases.js";
-import { exitWithUsage, options } from "./options.js";
+import { project } from "../test/lab/folders.ts";
+import { releaseFolder } from "../test/releases/build-release.ts";
+import { bundleRelease, quickMain } from "../test/releases/bundle-release.ts";
+import { buildReleases, releasedCommits } from "../test/releases/releases.ts";
+import { exitWithUsage, options } from "./options.ts";
 
 /** Builds a release, unless the tests' cache has it. @param commit its first digits @returns its command line's script */
 export async function mainOfRelease(commit: string): Promise<string> {

@@ -1,7 +1,7 @@
 /** Measures for how long a client that tries a write every 300 ms cannot write. */
 import { setTimeout as pause } from "node:timers/promises";
-import { openClient } from "../test/etcd-client/client.js";
-import type { Identity } from "./anchors/raw-read.js";
+import { openClient } from "../test/etcd-client/client.ts";
+import type { Identity } from "./anchors/raw-read.ts";
 
 const intervalMs = 300;
 /** A write may take longer than the interval; the next one is sent meanwhile. */

@@ -2,11 +2,11 @@
 import { once } from "node:events";
 import { get, type IncomingMessage } from "node:http";
 import { createInterface } from "node:readline";
-import type { Update } from "../src/serve/web/protocol.js";
-import { freePorts } from "../test/support/free-ports.js";
-import { ask, startServe, tokenIn } from "../test/web/served.js";
-import { cache, type LocalCluster } from "./local-cluster.js";
-import { main } from "./measured-build.js";
+import type { Update } from "../src/serve/web/protocol.ts";
+import { freePorts } from "../test/support/free-ports.ts";
+import { ask, startServe, tokenIn } from "../test/web/served.ts";
+import { cache, type LocalCluster } from "./local-cluster.ts";
+import { main } from "./measured-build.ts";
 
 const longestMs = 300_000;
 

@@ -1,16 +1,16 @@
 /** Fills a directory with signed backups, without an etcd. */
 import { mkdirSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { openVault } from "../src/adapters/vault/open-vault.js";
-import type { Vault } from "../src/adapters/vault/vault.js";
-import { wholeOf } from "../src/adapters/vault/whole.js";
-import { loadSpec } from "../src/cluster-file/load.js";
-import type { Manifest, Part } from "../src/data/backup/manifest.js";
-import { folderOf, manifestOf, newName, proofOf } from "../src/data/backup/names.js";
-import { storeOf } from "../src/data/backup/open-store.js";
-import { writePart } from "../src/data/backup/parts.js";
-import { writeSigned } from "../src/data/backup/signed.js";
-import type { Store } from "../src/data/backup/store.js";
+import { openVault } from "../src/adapters/vault/open-vault.ts";
+import type { Vault } from "../src/adapters/vault/vault.ts";
+import { wholeOf } from "../src/adapters/vault/whole.ts";
+import { loadSpec } from "../src/cluster-file/load.ts";
+import type { Manifest, Part } from "../src/data/backup/manifest.ts";
+import { folderOf, manifestOf, newName, proofOf } from "../src/data/backup/names.ts";
+import { storeOf } from "../src/data/backup/open-store.ts";
+import { writePart } from "../src/data/backup/parts.ts";
+import { writeSigned } from "../src/data/backup/signed.ts";
+import type { Store } from "../src/data/backup/store.ts";
 
 const clusterFile = "{ name: bench, hosts: local, members: { a: {}, b: {}, c: {} }, backup: { compress: none } }";
 

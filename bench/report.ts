@@ -1,5 +1,5 @@
 /** Prints figures as a table. */
-import { median, type EvaluatedFigure } from "./measure.js";
+import { median, type EvaluatedFigure } from "./measure.ts";
 
 const columns = ["figure", "ours", "anchor", "value", "worst pair", "limit", "runs", ""] as const;
 

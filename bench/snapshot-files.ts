@@ -2,9 +2,9 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { realEtcd } from "../test/support/real-etcd.js";
-import { fillLikeKubernetes, keyCounts } from "./kubernetes-keys.js";
-import { version } from "./local-cluster.js";
+import { realEtcd } from "../test/support/real-etcd.ts";
+import { fillLikeKubernetes, keyCounts } from "./kubernetes-keys.ts";
+import { version } from "./local-cluster.ts";
 
 export interface SnapshotFile {
   readonly path: string;

@@ -1,9 +1,9 @@
 /** The wall time, the processor time and the peak memory of whole processes. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { execute, type ExecuteOptions } from "../test/lab/execute.js";
-import { main } from "./measured-build.js";
-import { peakMegabytes, reportingMemory } from "./peak-memory.js";
+import { execute, type ExecuteOptions } from "../test/lab/execute.ts";
+import { main } from "./measured-build.ts";
+import { peakMegabytes, reportingMemory } from "./peak-memory.ts";
 
 export interface Usage {
   readonly wallMs: number;

@@ -6,11 +6,11 @@ import { spawn, type ChildProcess } from "node:child_process";
 import { mkdtempSync, openSync, closeSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { freePorts } from "../../test/support/free-ports.js";
-import { testAuthority } from "../../test/support/test-certificates.js";
-import { timed } from "../measure.js";
-import { untilPeerServes } from "./peer-port.js";
-import { untilServing, type Identity } from "./raw-read.js";
+import { freePorts } from "../../test/support/free-ports.ts";
+import { testAuthority } from "../../test/support/test-certificates.ts";
+import { timed } from "../measure.ts";
+import { untilPeerServes } from "./peer-port.ts";
+import { untilServing, type Identity } from "./raw-read.ts";
 
 export interface BareMember {
   readonly name: string;

@@ -1,5 +1,5 @@
 /** The anchor for forming a cluster: the same processes, started with spawn in the best known order. */
-import { BareCluster } from "./bare-cluster.js";
+import { BareCluster } from "./bare-cluster.ts";
 
 /**
  * Forms a cluster of `size` members on loopback with mutual TLS, and removes it.

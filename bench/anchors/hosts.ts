@@ -1,9 +1,9 @@
 /** What the operator would run without quorate: plain ssh and the steps of the tutorial. */
 import { mkdirSync, rmSync, copyFileSync } from "node:fs";
 import { join } from "node:path";
-import type { Lab } from "../../test/lab/lab.js";
-import { project } from "../../test/lab/folders.js";
-import { testAuthority } from "../../test/support/test-certificates.js";
+import type { Lab } from "../../test/lab/lab.ts";
+import { project } from "../../test/lab/folders.ts";
+import { testAuthority } from "../../test/support/test-certificates.ts";
 
 /** Runs `ssh host true` on all hosts in parallel. @returns milliseconds until the last one ended */
 export async function sshTrue(lab: Lab): Promise<number> {

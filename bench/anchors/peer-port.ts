@@ -1,5 +1,5 @@
 import { Agent, request } from "node:https";
-import type { Identity } from "./raw-read.js";
+import type { Identity } from "./raw-read.ts";
 
 /**
  * Requests /members from a member's peer listener every 2 ms until it responds with 200. @throws Error after a minute

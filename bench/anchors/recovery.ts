@@ -3,12 +3,12 @@ import { execFile } from "node:child_process";
 import { rmSync } from "node:fs";
 import { promisify } from "node:util";
 import { setTimeout as pause } from "node:timers/promises";
-import { openClient } from "../../test/etcd-client/client.js";
-import { asSoonAsAllowed } from "../as-soon-as-allowed.js";
-import { flushDiskOf } from "../kept-folder.js";
-import { timed } from "../measure.js";
-import { untilFirstWrite } from "../outage.js";
-import type { BareCluster } from "./bare-cluster.js";
+import { openClient } from "../../test/etcd-client/client.ts";
+import { asSoonAsAllowed } from "../as-soon-as-allowed.ts";
+import { flushDiskOf } from "../kept-folder.ts";
+import { timed } from "../measure.ts";
+import { untilFirstWrite } from "../outage.ts";
+import type { BareCluster } from "./bare-cluster.ts";
 
 /** After this time the survivor knows that it has no leader, as it does when a person has noticed the outage. */
 export const leaderNoticedMs = 3_000;

@@ -1,9 +1,9 @@
 /** The anchor for replacing a lost member: a new learner is started, catches up and is promoted. */
 import { rmSync } from "node:fs";
-import { openClient, type EtcdClient } from "../../test/etcd-client/client.js";
-import { asSoonAsAllowed } from "../as-soon-as-allowed.js";
-import { timed } from "../measure.js";
-import type { BareCluster } from "./bare-cluster.js";
+import { openClient, type EtcdClient } from "../../test/etcd-client/client.ts";
+import { asSoonAsAllowed } from "../as-soon-as-allowed.ts";
+import { timed } from "../measure.ts";
+import type { BareCluster } from "./bare-cluster.ts";
 
 /** Milliseconds that all members must have been connected before etcd accepts a new one (HealthInterval). */
 export const healthInterval = 5_000;

@@ -1,6 +1,6 @@
 /** A rolling restart as the operator would script it. */
 import { join } from "node:path";
-import { said, type Operator } from "../../test/lab/operator.js";
+import { said, type Operator } from "../../test/lab/operator.ts";
 
 /** Restarts one member after the other over ssh, and waits for its health with etcdctl. @returns milliseconds */
 export async function rollByScript(operator: Operator): Promise<number> {

@@ -1,6 +1,6 @@
 /** The anchor for a rolling restart: each process is stopped and started again, one after the other. */
-import { timed } from "../measure.js";
-import type { BareCluster } from "./bare-cluster.js";
+import { timed } from "../measure.ts";
+import type { BareCluster } from "./bare-cluster.ts";
 
 /** @returns milliseconds, summed over all members: SIGTERM → exit, and exec → an answered linearizable read */
 export async function rollBare(cluster: BareCluster): Promise<number> {

@@ -1,9 +1,9 @@
 /** Restores three hosts that have lost all data. */
-import { createLab } from "../../test/lab/lab.js";
-import { Operator, said } from "../../test/lab/operator.js";
-import type { Case } from "../cases.js";
-import { snapshotFiles } from "../snapshot-files.js";
-import { backupIn } from "./restore.js";
+import { createLab } from "../../test/lab/lab.ts";
+import { Operator, said } from "../../test/lab/operator.ts";
+import type { Case } from "../cases.ts";
+import { snapshotFiles } from "../snapshot-files.ts";
+import { backupIn } from "./restore.ts";
 
 export const allLost: Case = {
   name: "all-lost",

@@ -2,15 +2,15 @@
 import { appendFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { generateX25519Identity, identityToRecipient } from "age-encryption";
-import { openClient } from "../../test/etcd-client/client.js";
-import { execute } from "../../test/lab/execute.js";
-import { etcdFolder } from "../../test/support/etcd-binaries.js";
-import { asSoonAsAllowed } from "../as-soon-as-allowed.js";
-import type { Case } from "../cases.js";
-import { fillLikeKubernetes, keyCounts } from "../kubernetes-keys.js";
-import { LocalCluster, version } from "../local-cluster.js";
-import { main } from "../measured-build.js";
-import { takeTurns, type Figure } from "../measure.js";
+import { openClient } from "../../test/etcd-client/client.ts";
+import { execute } from "../../test/lab/execute.ts";
+import { etcdFolder } from "../../test/support/etcd-binaries.ts";
+import { asSoonAsAllowed } from "../as-soon-as-allowed.ts";
+import type { Case } from "../cases.ts";
+import { fillLikeKubernetes, keyCounts } from "../kubernetes-keys.ts";
+import { LocalCluster, version } from "../local-cluster.ts";
+import { main } from "../measured-build.ts";
+import { takeTurns, type Figure } from "../measure.ts";
 
 interface Variant {
   readonly name: string;

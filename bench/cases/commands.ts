@@ -1,18 +1,18 @@
 /** Every command on clusters of several shapes, ranked by the time that it takes beyond its baseline. */
 import { appendFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { quote } from "../../src/adapters/host/quote.js";
-import type * as Library from "../../src/index.js";
-import { op, openClient } from "../../test/etcd-client/client.js";
-import { project } from "../../test/lab/folders.js";
-import { etcdFolder } from "../../test/support/etcd-binaries.js";
-import type { Case } from "../cases.js";
-import { putAll, shapes, type Shape } from "../commands/shapes.js";
-import { tasks, type Task } from "../commands/tasks.js";
-import { cache, environmentIn, LocalCluster, version } from "../local-cluster.js";
-import { median, timed, type Figure } from "../measure.js";
-import { withPage } from "../page-client.js";
-import { cpuMsOf, quorateCommand, usageOf } from "../usage.js";
+import { quote } from "../../src/adapters/host/quote.ts";
+import type * as Library from "../../src/index.ts";
+import { op, openClient } from "../../test/etcd-client/client.ts";
+import { project } from "../../test/lab/folders.ts";
+import { etcdFolder } from "../../test/support/etcd-binaries.ts";
+import type { Case } from "../cases.ts";
+import { putAll, shapes, type Shape } from "../commands/shapes.ts";
+import { tasks, type Task } from "../commands/tasks.ts";
+import { cache, environmentIn, LocalCluster, version } from "../local-cluster.ts";
+import { median, timed, type Figure } from "../measure.ts";
+import { withPage } from "../page-client.ts";
+import { cpuMsOf, quorateCommand, usageOf } from "../usage.ts";
 
 /** One run of one task, through one interface. */
 interface Timing {

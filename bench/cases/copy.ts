@@ -2,13 +2,13 @@
 import { randomBytes } from "node:crypto";
 import { mkdtempSync, rmSync } from "node:fs";
 import { join } from "node:path";
-import type { Store } from "../../src/data/backup/store.js";
-import { execute } from "../../test/lab/execute.js";
-import type { Case } from "../cases.js";
-import { main } from "../measured-build.js";
-import { takeTurns, type Figure } from "../measure.js";
-import { peakMegabytes, reportingMemory } from "../peak-memory.js";
-import { putBackups, storeIn } from "../put-backups.js";
+import type { Store } from "../../src/data/backup/store.ts";
+import { execute } from "../../test/lab/execute.ts";
+import type { Case } from "../cases.ts";
+import { main } from "../measured-build.ts";
+import { takeTurns, type Figure } from "../measure.ts";
+import { peakMegabytes, reportingMemory } from "../peak-memory.ts";
+import { putBackups, storeIn } from "../put-backups.ts";
 
 const megabytes = 500;
 

@@ -1,10 +1,10 @@
 /** Defragments all members, and measures the effect on clients. */
-import { circumstances, folderInMemory, priorityLauncher } from "../apart.js";
-import type { Case } from "../cases.js";
-import { termOf, underLoad } from "../clients.js";
-import { fill } from "../fill.js";
-import { LocalCluster } from "../local-cluster.js";
-import type { Figure } from "../measure.js";
+import { circumstances, folderInMemory, priorityLauncher } from "../apart.ts";
+import type { Case } from "../cases.ts";
+import { termOf, underLoad } from "../clients.ts";
+import { fill } from "../fill.ts";
+import { LocalCluster } from "../local-cluster.ts";
+import type { Figure } from "../measure.ts";
 
 /** Bytes: three databases and write-ahead logs of half a gigabyte each, and a copy of one database. */
 const space = 5e9;

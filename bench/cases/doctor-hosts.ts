@@ -1,9 +1,9 @@
 /** The whole time of `quorate doctor` on three Linux hosts, of which one drops every packet. */
-import type { Diagnosis } from "../../src/engine/diagnosis/diagnosis.js";
-import { createLab } from "../../test/lab/lab.js";
-import { Operator, said } from "../../test/lab/operator.js";
-import type { Case } from "../cases.js";
-import { figureOf } from "./doctor.js";
+import type { Diagnosis } from "../../src/engine/diagnosis/diagnosis.ts";
+import { createLab } from "../../test/lab/lab.ts";
+import { Operator, said } from "../../test/lab/operator.ts";
+import type { Case } from "../cases.ts";
+import { figureOf } from "./doctor.ts";
 
 const dropAll = "add table inet gone; add chain inet gone in { type filter hook input priority 0; policy drop; }";
 

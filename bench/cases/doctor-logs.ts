@@ -2,12 +2,12 @@
 import { closeSync, mkdtempSync, openSync, readFileSync, rmSync, writeSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { execute } from "../../test/lab/execute.js";
-import { project } from "../../test/lab/folders.js";
-import type { Case } from "../cases.js";
-import { main } from "../measured-build.js";
-import { takeTurns, type Figure } from "../measure.js";
-import { peakMegabytes, reportingMemory } from "../peak-memory.js";
+import { execute } from "../../test/lab/execute.ts";
+import { project } from "../../test/lab/folders.ts";
+import type { Case } from "../cases.ts";
+import { main } from "../measured-build.ts";
+import { takeTurns, type Figure } from "../measure.ts";
+import { peakMegabytes, reportingMemory } from "../peak-memory.ts";
 
 const megabytes = Number(process.env["QUORATE_BENCH_LOG_MB"] ?? 1000);
 const timeout = 1_800_000;

@@ -1,10 +1,10 @@
 /** The whole time of `quorate doctor` on three members, sampling included. */
-import type { Diagnosis } from "../../src/engine/diagnosis/diagnosis.js";
-import { execute } from "../../test/lab/execute.js";
-import type { Case } from "../cases.js";
-import { cache, LocalCluster } from "../local-cluster.js";
-import { main, mainOfRelease } from "../measured-build.js";
-import { repeat, takeTurns, type Figure } from "../measure.js";
+import type { Diagnosis } from "../../src/engine/diagnosis/diagnosis.ts";
+import { execute } from "../../test/lab/execute.ts";
+import type { Case } from "../cases.ts";
+import { cache, LocalCluster } from "../local-cluster.ts";
+import { main, mainOfRelease } from "../measured-build.ts";
+import { repeat, takeTurns, type Figure } from "../measure.ts";
 
 const limitMs = 15_000;
 /** The last release whose doctor always took its whole sample. */

@@ -1,10 +1,10 @@
 /** The whole time of `quorate drill --all` on the tutorial's three hosts. */
-import { verdictsIn } from "../../test/lab/drill-traces.js";
-import { createLab } from "../../test/lab/lab.js";
-import { Operator, said } from "../../test/lab/operator.js";
-import { allDrills } from "../../src/cluster-file/drill.js";
-import type { Case } from "../cases.js";
-import { repeat } from "../measure.js";
+import { verdictsIn } from "../../test/lab/drill-traces.ts";
+import { createLab } from "../../test/lab/lab.ts";
+import { Operator, said } from "../../test/lab/operator.ts";
+import { allDrills } from "../../src/cluster-file/drill.ts";
+import type { Case } from "../cases.ts";
+import { repeat } from "../measure.ts";
 
 export const drills: Case = {
   name: "drills",

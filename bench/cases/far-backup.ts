@@ -1,12 +1,12 @@
 /** An operator who is far away takes a backup into a folder of their own machine. */
 import { rmSync } from "node:fs";
 import { join } from "node:path";
-import type { Case } from "../cases.js";
-import { figuresOf } from "../far/figures.js";
-import type { Crossing } from "../far/link.js";
-import { keyCount, onSite, removeSite, succeed, type Site } from "../far/site.js";
-import { flushDiskOf } from "../kept-folder.js";
-import { takeTurns, type Turns } from "../measure.js";
+import type { Case } from "../cases.ts";
+import { figuresOf } from "../far/figures.ts";
+import type { Crossing } from "../far/link.ts";
+import { keyCount, onSite, removeSite, succeed, type Site } from "../far/site.ts";
+import { flushDiskOf } from "../kept-folder.ts";
+import { takeTurns, type Turns } from "../measure.ts";
 
 export const farBackup: Case = {
   name: "far-backup",

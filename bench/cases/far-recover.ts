@@ -3,11 +3,11 @@ import { closeSync, openSync, readdirSync, readFileSync, readSync } from "node:f
 import { join } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
 import { gzipSync } from "node:zlib";
-import type { LabHost } from "../../test/lab/host.js";
-import { leaderNoticedMs } from "../anchors/recovery.js";
-import type { Case } from "../cases.js";
-import { figuresOf } from "../far/figures.js";
-import type { Crossing } from "../far/link.js";
+import type { LabHost } from "../../test/lab/host.ts";
+import { leaderNoticedMs } from "../anchors/recovery.ts";
+import type { Case } from "../cases.ts";
+import { figuresOf } from "../far/figures.ts";
+import type { Crossing } from "../far/link.ts";
 import {
   dataFolder,
   keyCount,
@@ -17,8 +17,8 @@ import {
   removeSite,
   withoutInitialCheck,
   type Site,
-} from "../far/site.js";
-import { takeTurns, type Figure } from "../measure.js";
+} from "../far/site.ts";
+import { takeTurns, type Figure } from "../measure.ts";
 
 interface Recovery extends Crossing {
   readonly databaseBytes: number;

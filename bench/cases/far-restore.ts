@@ -1,7 +1,7 @@
 /** All hosts have lost their data, and an operator who is far away has the backup. */
-import type { Case } from "../cases.js";
-import { figuresOf } from "../far/figures.js";
-import type { Crossing } from "../far/link.js";
+import type { Case } from "../cases.ts";
+import { figuresOf } from "../far/figures.ts";
+import type { Crossing } from "../far/link.ts";
 import {
   dataFolder,
   etcdutl,
@@ -11,9 +11,9 @@ import {
   succeed,
   withoutInitialCheck,
   type Site,
-} from "../far/site.js";
-import { takeTurns } from "../measure.js";
-import { latestSnapshotIn } from "./restore.js";
+} from "../far/site.ts";
+import { takeTurns } from "../measure.ts";
+import { latestSnapshotIn } from "./restore.ts";
 
 export const farRestore: Case = {
   name: "far-restore",

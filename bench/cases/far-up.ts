@@ -1,11 +1,11 @@
 /** An operator who is far away builds a cluster on three new hosts. */
-import type { Operator } from "../../test/lab/operator.js";
-import { runTutorial, tutorialCertificates } from "../anchors/hosts.js";
-import type { Case } from "../cases.js";
-import { figuresOf } from "../far/figures.js";
-import { Link, type Crossing } from "../far/link.js";
-import { takeTurns } from "../measure.js";
-import { cacheBinaries, operatorOf, up, withLab } from "./hosts.js";
+import type { Operator } from "../../test/lab/operator.ts";
+import { runTutorial, tutorialCertificates } from "../anchors/hosts.ts";
+import type { Case } from "../cases.ts";
+import { figuresOf } from "../far/figures.ts";
+import { Link, type Crossing } from "../far/link.ts";
+import { takeTurns } from "../measure.ts";
+import { cacheBinaries, operatorOf, up, withLab } from "./hosts.ts";
 
 export const farUp: Case = {
   name: "far-up",

@@ -1,15 +1,15 @@
 /** `du` and `keys get` on a snapshot file, against `etcdutl snapshot status`, which checks no SHA-256. */
 import { statSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { execute, type Ended } from "../../test/lab/execute.js";
-import { etcdFolder } from "../../test/support/etcd-binaries.js";
-import type { Case } from "../cases.js";
-import { kubernetesKey } from "../kubernetes-keys.js";
-import { version } from "../local-cluster.js";
-import { main } from "../measured-build.js";
-import { takeTurns, type Figure } from "../measure.js";
-import { peakMegabytes, reportingMemory } from "../peak-memory.js";
-import { snapshotFiles, type SnapshotFile } from "../snapshot-files.js";
+import { execute, type Ended } from "../../test/lab/execute.ts";
+import { etcdFolder } from "../../test/support/etcd-binaries.ts";
+import type { Case } from "../cases.ts";
+import { kubernetesKey } from "../kubernetes-keys.ts";
+import { version } from "../local-cluster.ts";
+import { main } from "../measured-build.ts";
+import { takeTurns, type Figure } from "../measure.ts";
+import { peakMegabytes, reportingMemory } from "../peak-memory.ts";
+import { snapshotFiles, type SnapshotFile } from "../snapshot-files.ts";
 
 interface Reader {
   readonly name: string;

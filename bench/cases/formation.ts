@@ -3,11 +3,11 @@
  * order.
  */
 import { join } from "node:path";
-import { etcdFolder } from "../../test/support/etcd-binaries.js";
-import { formBare } from "../anchors/formation.js";
-import type { Case } from "../cases.js";
-import { LocalCluster, version, warmCache } from "../local-cluster.js";
-import { takeTurns, type Figure } from "../measure.js";
+import { etcdFolder } from "../../test/support/etcd-binaries.ts";
+import { formBare } from "../anchors/formation.ts";
+import type { Case } from "../cases.ts";
+import { LocalCluster, version, warmCache } from "../local-cluster.ts";
+import { takeTurns, type Figure } from "../measure.ts";
 
 interface Line {
   readonly at: string;

@@ -1,10 +1,10 @@
 /** How soon the page of `quorate serve`, at its default paces, offers Fix for the right cause. */
 import { setTimeout as pause } from "node:timers/promises";
-import { pacesOf } from "../../src/serve/monitor/settings.js";
-import type { Case } from "../cases.js";
-import { LocalCluster } from "../local-cluster.js";
-import { timed, type Figure } from "../measure.js";
-import { withPage, type Shows } from "../page-client.js";
+import { pacesOf } from "../../src/serve/monitor/settings.ts";
+import type { Case } from "../cases.ts";
+import { LocalCluster } from "../local-cluster.ts";
+import { timed, type Figure } from "../measure.ts";
+import { withPage, type Shows } from "../page-client.ts";
 
 const paces = pacesOf({});
 const limitMs = 10_000;

@@ -3,17 +3,17 @@
  * possible read.
  */
 import { join } from "node:path";
-import { openWorld, loadSpec } from "../../src/index.js";
-import { execute } from "../../test/lab/execute.js";
-import { project } from "../../test/lab/folders.js";
-import { etcdFolder } from "../../test/support/etcd-binaries.js";
-import { openSession, readOn } from "../anchors/raw-read.js";
-import { quorate } from "../as-installed.js";
-import type { Case } from "../cases.js";
-import { environmentIn, LocalCluster, version } from "../local-cluster.js";
-import { median, takeTurns, type Figure } from "../measure.js";
-import { main } from "../measured-build.js";
-import { options } from "../options.js";
+import { openWorld, loadSpec } from "../../src/index.ts";
+import { execute } from "../../test/lab/execute.ts";
+import { project } from "../../test/lab/folders.ts";
+import { etcdFolder } from "../../test/support/etcd-binaries.ts";
+import { openSession, readOn } from "../anchors/raw-read.ts";
+import { quorate } from "../as-installed.ts";
+import type { Case } from "../cases.ts";
+import { environmentIn, LocalCluster, version } from "../local-cluster.ts";
+import { median, takeTurns, type Figure } from "../measure.ts";
+import { main } from "../measured-build.ts";
+import { options } from "../options.ts";
 
 /** The largest `took = ` in an output, in milliseconds. */
 function slowestTook(output: string): number {

@@ -1,9 +1,9 @@
 /** Start of the command line. The anchor is the smallest program that Node can run. */
 import { tmpdir } from "node:os";
-import { quorate } from "../as-installed.js";
-import type { Case } from "../cases.js";
-import { must } from "../../test/lab/execute.js";
-import { takeTurns, timed } from "../measure.js";
+import { quorate } from "../as-installed.ts";
+import type { Case } from "../cases.ts";
+import { must } from "../../test/lab/execute.ts";
+import { takeTurns, timed } from "../measure.ts";
 
 export const help: Case = {
   name: "help",

@@ -1,14 +1,14 @@
 /** quorate on three Linux hosts. The anchors are the tutorial's steps as a script, and plain ssh. */
 import { join } from "node:path";
-import { createLab, type Lab } from "../../test/lab/lab.js";
-import { project } from "../../test/lab/folders.js";
-import { Operator, said } from "../../test/lab/operator.js";
-import { runTutorial, sshTrue, tutorialCertificates } from "../anchors/hosts.js";
-import { rollByScript } from "../anchors/roll.js";
-import type { Case } from "../cases.js";
-import { takeTurns, type Figure } from "../measure.js";
-import { main } from "../measured-build.js";
-import { options } from "../options.js";
+import { createLab, type Lab } from "../../test/lab/lab.ts";
+import { project } from "../../test/lab/folders.ts";
+import { Operator, said } from "../../test/lab/operator.ts";
+import { runTutorial, sshTrue, tutorialCertificates } from "../anchors/hosts.ts";
+import { rollByScript } from "../anchors/roll.ts";
+import type { Case } from "../cases.ts";
+import { takeTurns, type Figure } from "../measure.ts";
+import { main } from "../measured-build.ts";
+import { options } from "../options.ts";
 
 /** Round trips per host of a first `up` and of one with nothing to do, counted by bench/inside/round-trips.ts. */
 interface Trips {

@@ -2,12 +2,12 @@
 import { randomBytes } from "node:crypto";
 import { appendFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { etcdFolder } from "../../test/support/etcd-binaries.js";
-import type { Case } from "../cases.js";
-import { LocalCluster, version } from "../local-cluster.js";
-import type { Figure } from "../measure.js";
-import { untilIdle } from "../until-idle.js";
-import { cpuMsOf, quorateCommand, usageOf, type Usage } from "../usage.js";
+import { etcdFolder } from "../../test/support/etcd-binaries.ts";
+import type { Case } from "../cases.ts";
+import { LocalCluster, version } from "../local-cluster.ts";
+import type { Figure } from "../measure.ts";
+import { untilIdle } from "../until-idle.ts";
+import { cpuMsOf, quorateCommand, usageOf, type Usage } from "../usage.ts";
 
 const keyCount = Number(process.env["QUORATE_BENCH_SMALL_KEYS"] ?? 200_000);
 const valueBytes = 100;

@@ -2,13 +2,13 @@
 import { appendFile, copyFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { installClients } from "../../scripts/test-clients.mjs";
-import { createKubeadmLab, isApiReady } from "../../test/lab/by-kubeadm.js";
-import type { Ended } from "../../test/lab/execute.js";
-import { project } from "../../test/lab/folders.js";
-import type { Lab } from "../../test/lab/lab.js";
-import { Operator, said } from "../../test/lab/operator.js";
-import type { Case } from "../cases.js";
-import { repeat, takeTurns, type Figure } from "../measure.js";
+import { createKubeadmLab, isApiReady } from "../../test/lab/by-kubeadm.ts";
+import type { Ended } from "../../test/lab/execute.ts";
+import { project } from "../../test/lab/folders.ts";
+import type { Lab } from "../../test/lab/lab.ts";
+import { Operator, said } from "../../test/lab/operator.ts";
+import type { Case } from "../cases.ts";
+import { repeat, takeTurns, type Figure } from "../measure.ts";
 
 const timeout = 900_000;
 

@@ -2,16 +2,16 @@
 import { randomBytes } from "node:crypto";
 import { rmSync } from "node:fs";
 import { join } from "node:path";
-import { openClient } from "../../test/etcd-client/client.js";
-import { execute, type Ended } from "../../test/lab/execute.js";
-import { etcdFolder } from "../../test/support/etcd-binaries.js";
-import { realEtcd } from "../../test/support/real-etcd.js";
-import { asSoonAsAllowed } from "../as-soon-as-allowed.js";
-import type { Case } from "../cases.js";
-import { version } from "../local-cluster.js";
-import { main } from "../measured-build.js";
-import { takeTurns, type Figure } from "../measure.js";
-import { peakMegabytes, reportingMemory } from "../peak-memory.js";
+import { openClient } from "../../test/etcd-client/client.ts";
+import { execute, type Ended } from "../../test/lab/execute.ts";
+import { etcdFolder } from "../../test/support/etcd-binaries.ts";
+import { realEtcd } from "../../test/support/real-etcd.ts";
+import { asSoonAsAllowed } from "../as-soon-as-allowed.ts";
+import type { Case } from "../cases.ts";
+import { version } from "../local-cluster.ts";
+import { main } from "../measured-build.ts";
+import { takeTurns, type Figure } from "../measure.ts";
+import { peakMegabytes, reportingMemory } from "../peak-memory.ts";
 
 const megabytes = Number(process.env["QUORATE_BENCH_LARGE_MB"] ?? 5_000);
 const memoryLimit = 256;

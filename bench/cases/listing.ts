@@ -2,12 +2,12 @@
 import { createPublicKey } from "node:crypto";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { execute } from "../../test/lab/execute.js";
-import { project } from "../../test/lab/folders.js";
-import type { Case } from "../cases.js";
-import { main } from "../measured-build.js";
-import { takeTurns, type Figure } from "../measure.js";
-import { putBackups, storeIn } from "../put-backups.js";
+import { execute } from "../../test/lab/execute.ts";
+import { project } from "../../test/lab/folders.ts";
+import type { Case } from "../cases.ts";
+import { main } from "../measured-build.ts";
+import { takeTurns, type Figure } from "../measure.ts";
+import { putBackups, storeIn } from "../put-backups.ts";
 
 const count = 1_000;
 

@@ -1,12 +1,12 @@
 /** `keys ls` of one of Kubernetes' namespaces in a snapshot file, against `du` of that file. */
 import { statSync } from "node:fs";
 import { dirname } from "node:path";
-import { execute, type Ended } from "../../test/lab/execute.js";
-import type { Case } from "../cases.js";
-import { main } from "../measured-build.js";
-import { takeTurns, type Figure } from "../measure.js";
-import { peakMegabytes, reportingMemory } from "../peak-memory.js";
-import { snapshotFiles } from "../snapshot-files.js";
+import { execute, type Ended } from "../../test/lab/execute.ts";
+import type { Case } from "../cases.ts";
+import { main } from "../measured-build.ts";
+import { takeTurns, type Figure } from "../measure.ts";
+import { peakMegabytes, reportingMemory } from "../peak-memory.ts";
+import { snapshotFiles } from "../snapshot-files.ts";
 
 /** As `kubernetesKey` has them. */
 const namespaces = 200;

@@ -1,13 +1,13 @@
 /** How fast the page of `quorate serve` appears in Chromium. */
-import { provideProgram } from "../../test/runner/provide-program.js";
-import { freePorts } from "../../test/support/free-ports.js";
-import { needProgram } from "../../test/support/programs.js";
-import { launch, signIn } from "../../test/web/chromium.js";
-import { startServe, tokenIn } from "../../test/web/served.js";
-import type { Case } from "../cases.js";
-import { cache, LocalCluster } from "../local-cluster.js";
-import { main } from "../measured-build.js";
-import { timed } from "../measure.js";
+import { provideProgram } from "../../test/runner/provide-program.ts";
+import { freePorts } from "../../test/support/free-ports.ts";
+import { needProgram } from "../../test/support/programs.ts";
+import { launch, signIn } from "../../test/web/chromium.ts";
+import { startServe, tokenIn } from "../../test/web/served.ts";
+import type { Case } from "../cases.ts";
+import { cache, LocalCluster } from "../local-cluster.ts";
+import { main } from "../measured-build.ts";
+import { timed } from "../measure.ts";
 
 const firstPaint = `new Promise((done) => new PerformanceObserver((list) =>
   list.getEntriesByName("first-contentful-paint").forEach(({ startTime }) => done(startTime)),

@@ -1,7 +1,7 @@
 /** CPU time of a plan. Planning does no I/O, so this is its whole cost. */
-import type { Case } from "../cases.js";
-import { cpu } from "../../test/proof/proof.js";
-import { costly, planSeven, worldOfSeven } from "../../test/proof/seven.js";
+import type { Case } from "../cases.ts";
+import { cpu } from "../../test/proof/proof.ts";
+import { costly, planSeven, worldOfSeven } from "../../test/proof/seven.ts";
 
 export const planning: Case = {
   name: "planning",

@@ -2,12 +2,12 @@
 import { setTimeout as pause } from "node:timers/promises";
 import { isDeepStrictEqual } from "node:util";
 import { installClients } from "../../scripts/test-clients.mjs";
-import { createPodsLab, type PodPlace } from "../../test/lab/by-pods.js";
-import { execute, must } from "../../test/lab/execute.js";
-import { inside, namespaceOf } from "../../test/lab/network.js";
-import { said } from "../../test/lab/operator.js";
-import type { Case } from "../cases.js";
-import { main } from "../measured-build.js";
+import { createPodsLab, type PodPlace } from "../../test/lab/by-pods.ts";
+import { execute, must } from "../../test/lab/execute.ts";
+import { inside, namespaceOf } from "../../test/lab/network.ts";
+import { said } from "../../test/lab/operator.ts";
+import type { Case } from "../cases.ts";
+import { main } from "../measured-build.ts";
 
 /** The survivor's pod keeps its address. Its node dials it, since a `kubectl exec` for each try would slow the repair. */
 async function writerTo(place: PodPlace): Promise<() => Promise<boolean>> {

@@ -1,12 +1,12 @@
 /** `doctor --kube` on three pods, and the rebuild of one against the steps by hand. */
 import { isDeepStrictEqual } from "node:util";
 import { installClients } from "../../scripts/test-clients.mjs";
-import { createPodsLab, type PodPlace } from "../../test/lab/by-pods.js";
-import type { Ended } from "../../test/lab/execute.js";
-import { said } from "../../test/lab/operator.js";
-import { volumePath } from "../../test/lab/place.js";
-import type { Case } from "../cases.js";
-import { takeTurns, type Figure } from "../measure.js";
+import { createPodsLab, type PodPlace } from "../../test/lab/by-pods.ts";
+import type { Ended } from "../../test/lab/execute.ts";
+import { said } from "../../test/lab/operator.ts";
+import { volumePath } from "../../test/lab/place.ts";
+import type { Case } from "../cases.ts";
+import { takeTurns, type Figure } from "../measure.ts";
 
 const broken = "etcd-1";
 

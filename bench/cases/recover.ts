@@ -1,18 +1,18 @@
 /** Two of three members lose their disks, and `quorate recover` continues from the third. */
 import { join } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
-import { etcdFolder } from "../../test/support/etcd-binaries.js";
-import { BareCluster } from "../anchors/bare-cluster.js";
-import { untilServing } from "../anchors/raw-read.js";
-import { forceNewCluster, leaderNoticedMs, rejoinBare } from "../anchors/recovery.js";
-import { askForAlarms } from "../ask-for-alarms.js";
-import type { Case } from "../cases.js";
-import { flushDiskOf, keepFolder, removeKeptFolder, resetFolder } from "../kept-folder.js";
-import { fillLikeKubernetes, keyCounts } from "../kubernetes-keys.js";
-import { LocalCluster, version } from "../local-cluster.js";
-import { repeat, takeTurns, type Figure } from "../measure.js";
-import { untilFirstWrite } from "../outage.js";
-import { openClient } from "../../test/etcd-client/client.js";
+import { etcdFolder } from "../../test/support/etcd-binaries.ts";
+import { BareCluster } from "../anchors/bare-cluster.ts";
+import { untilServing } from "../anchors/raw-read.ts";
+import { forceNewCluster, leaderNoticedMs, rejoinBare } from "../anchors/recovery.ts";
+import { askForAlarms } from "../ask-for-alarms.ts";
+import type { Case } from "../cases.ts";
+import { flushDiskOf, keepFolder, removeKeptFolder, resetFolder } from "../kept-folder.ts";
+import { fillLikeKubernetes, keyCounts } from "../kubernetes-keys.ts";
+import { LocalCluster, version } from "../local-cluster.ts";
+import { repeat, takeTurns, type Figure } from "../measure.ts";
+import { untilFirstWrite } from "../outage.ts";
+import { openClient } from "../../test/etcd-client/client.ts";
 
 /** Two clusters with the same number of keys. Their members are stopped, and their folders are kept. */
 interface Filled {

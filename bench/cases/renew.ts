@@ -1,9 +1,9 @@
 /** Renews the certificates of all members while clients only open connections. */
-import type { Case } from "../cases.js";
-import { termOf } from "../clients.js";
-import { fingerprintAt, handshakesDuring } from "../handshakes.js";
-import { LocalCluster } from "../local-cluster.js";
-import type { Figure } from "../measure.js";
+import type { Case } from "../cases.ts";
+import { termOf } from "../clients.ts";
+import { fingerprintAt, handshakesDuring } from "../handshakes.ts";
+import { LocalCluster } from "../local-cluster.ts";
+import type { Figure } from "../measure.ts";
 
 const clients = 4;
 /** Milliseconds of handshakes before and after the renewal. */

@@ -1,14 +1,14 @@
 /** A member loses its disk, and `quorate up` replaces it. */
 import { join } from "node:path";
-import { etcdFolder } from "../../test/support/etcd-binaries.js";
-import { BareCluster } from "../anchors/bare-cluster.js";
-import { replaceBare } from "../anchors/replacement.js";
-import { circumstances, folderInMemory, priorityLauncher } from "../apart.js";
-import type { Case } from "../cases.js";
-import { underLoad } from "../clients.js";
-import { fill } from "../fill.js";
-import { LocalCluster, version } from "../local-cluster.js";
-import { takeTurns, type Figure } from "../measure.js";
+import { etcdFolder } from "../../test/support/etcd-binaries.ts";
+import { BareCluster } from "../anchors/bare-cluster.ts";
+import { replaceBare } from "../anchors/replacement.ts";
+import { circumstances, folderInMemory, priorityLauncher } from "../apart.ts";
+import type { Case } from "../cases.ts";
+import { underLoad } from "../clients.ts";
+import { fill } from "../fill.ts";
+import { LocalCluster, version } from "../local-cluster.ts";
+import { takeTurns, type Figure } from "../measure.ts";
 
 /** Bytes: three empty databases, and three write-ahead logs of two files of 64 MB. */
 const space = 1e9;

@@ -1,15 +1,15 @@
 /** Restores a cluster from a proven backup in a folder: while it serves, and when its data is lost. */
 import { appendFileSync, readdirSync, rmSync } from "node:fs";
 import { join } from "node:path";
-import { must } from "../../test/lab/execute.js";
-import { etcdFolder } from "../../test/support/etcd-binaries.js";
-import { BareCluster } from "../anchors/bare-cluster.js";
-import type { Case } from "../cases.js";
-import { fillLikeKubernetes, keyCounts } from "../kubernetes-keys.js";
-import { LocalCluster, version } from "../local-cluster.js";
-import { takeTurns, type Figure } from "../measure.js";
-import { outageDuring, untilFirstWrite } from "../outage.js";
-import { untilIdle } from "../until-idle.js";
+import { must } from "../../test/lab/execute.ts";
+import { etcdFolder } from "../../test/support/etcd-binaries.ts";
+import { BareCluster } from "../anchors/bare-cluster.ts";
+import type { Case } from "../cases.ts";
+import { fillLikeKubernetes, keyCounts } from "../kubernetes-keys.ts";
+import { LocalCluster, version } from "../local-cluster.ts";
+import { takeTurns, type Figure } from "../measure.ts";
+import { outageDuring, untilFirstWrite } from "../outage.ts";
+import { untilIdle } from "../until-idle.ts";
 
 export const backupIn = (folder: string): string => `backup: { to: [${join(folder, "vault")}], compress: none }\n`;
 

@@ -1,13 +1,13 @@
 /** Changes a setting of a running cluster, and measures the duration and the effect on clients. */
 import { join } from "node:path";
-import { etcdFolder } from "../../test/support/etcd-binaries.js";
-import { BareCluster } from "../anchors/bare-cluster.js";
-import { rollBare } from "../anchors/rolling.js";
-import { circumstances, folderInMemory, priorityLauncher } from "../apart.js";
-import type { Case } from "../cases.js";
-import { termOf, underLoad } from "../clients.js";
-import { LocalCluster, version } from "../local-cluster.js";
-import { takeTurns, type Figure } from "../measure.js";
+import { etcdFolder } from "../../test/support/etcd-binaries.ts";
+import { BareCluster } from "../anchors/bare-cluster.ts";
+import { rollBare } from "../anchors/rolling.ts";
+import { circumstances, folderInMemory, priorityLauncher } from "../apart.ts";
+import type { Case } from "../cases.ts";
+import { termOf, underLoad } from "../clients.ts";
+import { LocalCluster, version } from "../local-cluster.ts";
+import { takeTurns, type Figure } from "../measure.ts";
 
 interface Line {
   readonly at: string;

@@ -1,9 +1,9 @@
 /** How the cost of observing and planning grows with the number of members and clusters, on a fake world. */
-import { plan, survey } from "../../src/index.js";
-import { FakeWorld } from "../../test/fake/fake-world.js";
-import { sampleSpec } from "../../test/fake/sample-spec.js";
-import type { Case } from "../cases.js";
-import { median, takeTurns, timed, type Figure } from "../measure.js";
+import { plan, survey } from "../../src/index.ts";
+import { FakeWorld } from "../../test/fake/fake-world.ts";
+import { sampleSpec } from "../../test/fake/sample-spec.ts";
+import type { Case } from "../cases.ts";
+import { median, takeTurns, timed, type Figure } from "../measure.ts";
 
 const worldOf = (members: number, name = "tutorial"): FakeWorld => new FakeWorld(sampleSpec({ members, name }));
 

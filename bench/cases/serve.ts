@@ -5,12 +5,12 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
-import { execute } from "../../test/lab/execute.js";
-import { project } from "../../test/lab/folders.js";
-import { freePorts } from "../../test/support/free-ports.js";
-import type { Case } from "../cases.js";
-import { cache, LocalCluster } from "../local-cluster.js";
-import type { Figure } from "../measure.js";
+import { execute } from "../../test/lab/execute.ts";
+import { project } from "../../test/lab/folders.ts";
+import { freePorts } from "../../test/support/free-ports.ts";
+import type { Case } from "../cases.ts";
+import { cache, LocalCluster } from "../local-cluster.ts";
+import type { Figure } from "../measure.ts";
 
 /** One period of the default pace for hosts. */
 const seconds = Number(process.env["QUORATE_BENCH_SECONDS"] ?? 180);
@@ -81,7 +81,7 @@ async function costOf(pid: number | undefined, url: string): Promise<Figures> {
 }
 
 async function simulated(): Promise<Figures> {
-  const program = fileURLToPath(new URL("../inside/fleet.js", import.meta.url));
+  const program = fileURLToPath(new URL("../inside/fleet.ts", import.meta.url));
   const ended = await execute([process.execPath, program, `${clusters}`, `${seconds}`], { timeout: 1_200_000 });
   if (ended.code !== 0) throw new Error(`the simulation ended with ${ended.code}\n${ended.stderr}`);
   return JSON.parse(ended.stdout) as Figures;

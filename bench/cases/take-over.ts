@@ -2,16 +2,16 @@
 import { rm } from "node:fs/promises";
 import { join } from "node:path";
 import { installClients } from "../../scripts/test-clients.mjs";
-import { bitnamiImage, BitnamiPlace, loadImage } from "../../test/lab/bitnami-shape.js";
-import { buildByTutorial, tutorialCertificates } from "../../test/lab/by-hand.js";
-import { createPodsLab } from "../../test/lab/by-pods.js";
-import type { Ended } from "../../test/lab/execute.js";
-import { etcdImage } from "../../test/lab/images.js";
-import { Operator, said } from "../../test/lab/operator.js";
-import type { Case } from "../cases.js";
-import { version } from "../local-cluster.js";
-import { repeat, type Figure } from "../measure.js";
-import { operatorOf, up, withLab } from "./hosts.js";
+import { bitnamiImage, BitnamiPlace, loadImage } from "../../test/lab/bitnami-shape.ts";
+import { buildByTutorial, tutorialCertificates } from "../../test/lab/by-hand.ts";
+import { createPodsLab } from "../../test/lab/by-pods.ts";
+import type { Ended } from "../../test/lab/execute.ts";
+import { etcdImage } from "../../test/lab/images.ts";
+import { Operator, said } from "../../test/lab/operator.ts";
+import type { Case } from "../cases.ts";
+import { version } from "../local-cluster.ts";
+import { repeat, type Figure } from "../measure.ts";
+import { operatorOf, up, withLab } from "./hosts.ts";
 
 function tookOf(ended: Ended): number {
   if (ended.code !== 0) throw new Error(said(ended));

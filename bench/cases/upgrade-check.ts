@@ -1,13 +1,13 @@
 /** The whole time of `quorate upgrade --check` on three members with 500 MB. */
-import type { UpgradeCheck } from "../../src/engine/upgrade/check.js";
-import { execute } from "../../test/lab/execute.js";
-import { etcdFolder } from "../../test/support/etcd-binaries.js";
+import type { UpgradeCheck } from "../../src/engine/upgrade/check.ts";
+import { execute } from "../../test/lab/execute.ts";
+import { etcdFolder } from "../../test/support/etcd-binaries.ts";
 import { readFileSync, writeFileSync } from "node:fs";
-import type { Case } from "../cases.js";
-import { fill } from "../fill.js";
-import { cache, LocalCluster, version } from "../local-cluster.js";
-import { main } from "../measured-build.js";
-import { repeat } from "../measure.js";
+import type { Case } from "../cases.ts";
+import { fill } from "../fill.ts";
+import { cache, LocalCluster, version } from "../local-cluster.ts";
+import { main } from "../measured-build.ts";
+import { repeat } from "../measure.ts";
 
 export const upgradeCheck: Case = {
   name: "upgrade-check",

@@ -1,9 +1,9 @@
 /** The clusters on which every command is timed. Each has a few keys below `/app/`, and its bulk beside them. */
 import { randomBytes } from "node:crypto";
 import pMap from "p-map";
-import { op, type EtcdClient } from "../../test/etcd-client/client.js";
-import { asSoonAsAllowed } from "../as-soon-as-allowed.js";
-import { kubernetesKey } from "../kubernetes-keys.js";
+import { op, type EtcdClient } from "../../test/etcd-client/client.ts";
+import { asSoonAsAllowed } from "../as-soon-as-allowed.ts";
+import { kubernetesKey } from "../kubernetes-keys.ts";
 
 export interface Shape {
   readonly name: string;

@@ -1,6 +1,6 @@
 /** What is timed on each shape, in an order in which each task finds what it needs. */
-import type { Cluster } from "../../src/index.js";
-import { etcdFolder } from "../../test/support/etcd-binaries.js";
+import type { Cluster } from "../../src/index.ts";
+import { etcdFolder } from "../../test/support/etcd-binaries.ts";
 
 export interface Task {
   /** The arguments of quorate, separated by spaces. */

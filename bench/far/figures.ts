@@ -1,6 +1,6 @@
 /** The figures of runs that have crossed the link. */
-import type { Figure, Turns } from "../measure.js";
-import type { Crossing } from "./link.js";
+import type { Figure, Turns } from "../measure.ts";
+import type { Crossing } from "./link.ts";
 
 /** The ratio of the times, which has the limit, and the bytes and round trips of both sides. */
 export function figuresOf(name: string, limit: number, what: string, { ours, anchor }: Turns<Crossing>): Figure[] {

@@ -3,11 +3,11 @@ import { spawn, type ChildProcessByStdio } from "node:child_process";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
 import type { Readable, Writable } from "node:stream";
-import { must } from "../../test/lab/execute.js";
-import { project } from "../../test/lab/folders.js";
-import type { Lab } from "../../test/lab/lab.js";
-import { inside, namespaceOf } from "../../test/lab/network.js";
-import { priorityLauncher } from "../apart.js";
+import { must } from "../../test/lab/execute.ts";
+import { project } from "../../test/lab/folders.ts";
+import type { Lab } from "../../test/lab/lab.ts";
+import { inside, namespaceOf } from "../../test/lab/network.ts";
+import { priorityLauncher } from "../apart.ts";
 
 const roundTripMs = 50;
 /** Of each direction. All hosts share it. */

@@ -6,11 +6,11 @@
  *   first-write   prints a line when it begins to try, and another one when a write has succeeded
  */
 import { readFileSync } from "node:fs";
-import { openClient } from "../../test/etcd-client/client.js";
-import { untilServing } from "../anchors/raw-read.js";
-import { askForAlarms } from "../ask-for-alarms.js";
-import { fillLikeKubernetes } from "../kubernetes-keys.js";
-import { keepWriting } from "../outage.js";
+import { openClient } from "../../test/etcd-client/client.ts";
+import { untilServing } from "../anchors/raw-read.ts";
+import { askForAlarms } from "../ask-for-alarms.ts";
+import { fillLikeKubernetes } from "../kubernetes-keys.ts";
+import { keepWriting } from "../outage.ts";
 
 const variable = (name: string): string => process.env[`ETCDCTL_${name}`] ?? "";
 const pem = (name: string): string => readFileSync(variable(name), "utf8");

@@ -3,11 +3,11 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
-import { metricsText } from "../../src/serve/monitor/metrics/text.js";
-import { openMonitor } from "../../src/serve/monitor/open-monitor.js";
-import { Simulated } from "../../test/monitor/simulated.js";
-import { until } from "../../test/support/until.js";
-import { timed } from "../measure.js";
+import { metricsText } from "../../src/serve/monitor/metrics/text.ts";
+import { openMonitor } from "../../src/serve/monitor/open-monitor.ts";
+import { Simulated } from "../../test/monitor/simulated.ts";
+import { until } from "../../test/support/until.ts";
+import { timed } from "../measure.ts";
 
 const [clusters = 0, seconds = 0] = process.argv.slice(2).map(Number);
 const cwd = mkdtempSync(join(tmpdir(), "quorate-fleet-"));

@@ -1,5 +1,5 @@
 /** Runs `up` twice inside the lab's network, and prints the maximum number of round trips per host as JSON. */
-import { apply, loadSpec, openWorld, plan, survey } from "../../src/index.js";
+import { apply, loadSpec, openWorld, plan, survey } from "../../src/index.ts";
 
 const spec = await loadSpec(process.argv[2] ?? "cluster.yaml");
 

@@ -1,8 +1,8 @@
 /** Interactive questions. Called only when the terminal is interactive. */
 import { Writable } from "node:stream";
-import { QuorateError } from "../base/errors/errors.js";
-import { byHand, joined, repeating } from "../base/errors/advice.js";
-import type { Session } from "./session.js";
+import { QuorateError } from "../base/errors/errors.ts";
+import { byHand, joined, repeating } from "../base/errors/advice.ts";
+import type { Session } from "./session.ts";
 
 export type Ask = (question: string) => Promise<string>;
 

@@ -1,14 +1,14 @@
 /** `quorate upgrade --check`. */
-import { QuorateError } from "../base/errors/errors.js";
-import type { UpgradeCheck } from "../engine/upgrade/check.js";
-import { checkUpgrade, checkUpgradeOfFiles } from "../jobs/upgrade/check.js";
-import { upgradeCheckLines } from "../render/upgrade-check-text.js";
-import { flagTarget } from "./connection/target.js";
-import { followJob } from "./follow-job.js";
-import type { SecretOptions } from "./secrets.js";
-import { exit, type Session } from "./session.js";
-import { storeOptionsOf } from "./vault-options.js";
-import { contextOf } from "./world.js";
+import { QuorateError } from "../base/errors/errors.ts";
+import type { UpgradeCheck } from "../engine/upgrade/check.ts";
+import { checkUpgrade, checkUpgradeOfFiles } from "../jobs/upgrade/check.ts";
+import { upgradeCheckLines } from "../render/upgrade-check-text.ts";
+import { flagTarget } from "./connection/target.ts";
+import { followJob } from "./follow-job.ts";
+import type { SecretOptions } from "./secrets.ts";
+import { exit, type Session } from "./session.ts";
+import { storeOptionsOf } from "./vault-options.ts";
+import { contextOf } from "./world.ts";
 
 export interface CheckFlags extends SecretOptions {
   readonly identity?: readonly string[];

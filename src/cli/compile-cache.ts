@@ -2,7 +2,7 @@
 import { lstatSync, mkdirSync } from "node:fs";
 import module from "node:module";
 import { dirname, isAbsolute, join, normalize } from "node:path";
-import { cacheRoot } from "../base/files/cache-root.js";
+import { cacheRoot } from "../base/files/cache-root.ts";
 
 /** Only a cache directory that is there already is used, so a look at somebody's server leaves nothing behind. */
 export function useCompileCache(environment: NodeJS.ProcessEnv): void {

@@ -1,13 +1,13 @@
 /** Prints the reports of drills as they end, and writes the files that were asked for. */
 import { resolve } from "node:path";
 import type { Command } from "commander";
-import type { DrillReport, LeftOutDrill } from "../adapters/records/drill-report.js";
-import { drillName } from "../cluster-file/drill.js";
-import type { JobEvent } from "../jobs/events.js";
-import { drillLines, leftOutLines } from "../render/drill-text.js";
-import { problemLines } from "../render/error-text.js";
-import { demandWritable, writeOutput } from "../base/files/output-file.js";
-import type { Session } from "./session.js";
+import type { DrillReport, LeftOutDrill } from "../adapters/records/drill-report.ts";
+import { drillName } from "../cluster-file/drill.ts";
+import type { JobEvent } from "../jobs/events.ts";
+import { drillLines, leftOutLines } from "../render/drill-text.ts";
+import { problemLines } from "../render/error-text.ts";
+import { demandWritable, writeOutput } from "../base/files/output-file.ts";
+import type { Session } from "./session.ts";
 
 export interface DrillFiles {
   readonly html?: string | undefined;
@@ -70,7 +70,7 @@ export class DrillView {
     if (history) await writeOutput(history, this.#histories.join(""));
     if (!html) return;
     const series = { cluster: this.#cluster, drills: this.#drills, leftOut: this.#leftOut, isWhole };
-    await (await import("./report-file.js")).writeDrillReport(html, series);
+    await (await import("./report-file.ts")).writeDrillReport(html, series);
     this.#session.print(`Wrote ${html}`);
   }
 }

@@ -1,17 +1,17 @@
 /** `quorate export kubeadm`, `kube-apiserver`, `flannel` and `patroni`. */
 import { basename, join, posix, relative } from "node:path";
-import { exportClient, forgetExport } from "../jobs/export/client.js";
-import { writeFlannelNetwork } from "../jobs/export/flannel-network.js";
-import type { Context } from "../jobs/connect/context.js";
-import { hanging } from "../render/wrap.js";
-import type { ClientName } from "../cluster-file/clients/client-kind.js";
-import type { ClientExport, ExportedClient } from "../jobs/export/clients/client-request.js";
-import { followChange } from "./follow-change.js";
-import { printDone } from "./print-result.js";
-import type { SecretOptions } from "./secrets.js";
-import { exit, type Session } from "./session.js";
-import type { ChangeOptions } from "./verb.js";
-import { contextOf } from "./world.js";
+import { exportClient, forgetExport } from "../jobs/export/client.ts";
+import { writeFlannelNetwork } from "../jobs/export/flannel-network.ts";
+import type { Context } from "../jobs/connect/context.ts";
+import { hanging } from "../render/wrap.ts";
+import type { ClientName } from "../cluster-file/clients/client-kind.ts";
+import type { ClientExport, ExportedClient } from "../jobs/export/clients/client-request.ts";
+import { followChange } from "./follow-change.ts";
+import { printDone } from "./print-result.ts";
+import type { SecretOptions } from "./secrets.ts";
+import { exit, type Session } from "./session.ts";
+import type { ChangeOptions } from "./verb.ts";
+import { contextOf } from "./world.ts";
 
 interface ClientOptions extends SecretOptions, ChangeOptions, Partial<Omit<ClientExport, "client">> {
   readonly forget?: boolean;

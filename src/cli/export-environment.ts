@@ -1,7 +1,7 @@
 /** `quorate export etcdctl` and `quorate export env`: variables for a shell. */
-import { exportEnv, exportEtcdctl } from "../jobs/export/environment.js";
-import { exit, type Session } from "./session.js";
-import { contextOf } from "./world.js";
+import { exportEnv, exportEtcdctl } from "../jobs/export/environment.ts";
+import { exit, type Session } from "./session.ts";
+import { contextOf } from "./world.ts";
 
 export const printEtcdctl = async (session: Session): Promise<number> =>
   printText(session, await exportEtcdctl(contextOf(session)));

@@ -1,12 +1,12 @@
 /** `quorate export prometheus` and `quorate export grafana`. */
 import { join, relative, resolve } from "node:path";
 import { InvalidArgumentError, type Command } from "commander";
-import { adviceWord } from "../base/errors/advice.js";
-import { defaultServeUrl, type ServeTarget } from "../jobs/export/formats/prometheus/scrape.js";
-import { wrap } from "../render/wrap.js";
-import { secretsOf, type SecretOptions } from "./secrets.js";
-import { exit, type Session } from "./session.js";
-import { contextOf } from "./world.js";
+import { adviceWord } from "../base/errors/advice.ts";
+import { defaultServeUrl, type ServeTarget } from "../jobs/export/formats/prometheus/scrape.ts";
+import { wrap } from "../render/wrap.ts";
+import { secretsOf, type SecretOptions } from "./secrets.ts";
+import { exit, type Session } from "./session.ts";
+import { contextOf } from "./world.ts";
 
 export interface MonitoringOptions extends SecretOptions, ServeTarget {
   readonly out?: string;
@@ -30,7 +30,7 @@ export async function exportMonitoring(
   what: "prometheus" | "grafana",
   options: MonitoringOptions,
 ): Promise<number> {
-  const { exportGrafana, exportPrometheusOf } = await import("../jobs/export/monitoring.js");
+  const { exportGrafana, exportPrometheusOf } = await import("../jobs/export/monitoring.ts");
   const { cwd } = session.terminal;
   const { out = "monitoring", serve, acceptFullAccess } = options;
   const folder = resolve(cwd, out);

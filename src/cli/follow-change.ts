@@ -1,18 +1,18 @@
 /** Prints the plans, runs and results of a job that changes a cluster, and puts its questions to the operator. */
-import type { ChangeOptions } from "../jobs/run/options.js";
-import type { Question } from "../jobs/run/consent.js";
-import type { Context } from "../jobs/connect/context.js";
-import type { JobEvent } from "../jobs/events.js";
-import { isEmpty, refused } from "../engine/plan/plan.js";
-import { planLines } from "../render/plan-text.js";
-import { fitted, wrap } from "../render/wrap.js";
-import { demandConsent } from "./ask.js";
-import { followJob, type OnEvent } from "./follow-job.js";
-import { viewOf, type View } from "./live-view.js";
-import { printResult } from "./print-result.js";
-import type { Session } from "./session.js";
-import { demandName, demandNamedCluster, demandTypedName, type NameOptions } from "./typed-name.js";
-import type { RevertOptions } from "../jobs/run/applied/compare-file.js";
+import type { ChangeOptions } from "../jobs/run/options.ts";
+import type { Question } from "../jobs/run/consent.ts";
+import type { Context } from "../jobs/connect/context.ts";
+import type { JobEvent } from "../jobs/events.ts";
+import { isEmpty, refused } from "../engine/plan/plan.ts";
+import { planLines } from "../render/plan-text.ts";
+import { fitted, wrap } from "../render/wrap.ts";
+import { demandConsent } from "./ask.ts";
+import { followJob, type OnEvent } from "./follow-job.ts";
+import { viewOf, type View } from "./live-view.ts";
+import { printResult } from "./print-result.ts";
+import type { Session } from "./session.ts";
+import { demandName, demandNamedCluster, demandTypedName, type NameOptions } from "./typed-name.ts";
+import type { RevertOptions } from "../jobs/run/applied/compare-file.ts";
 
 export interface Following extends NameOptions, RevertOptions {
   /** The verb prints the plan itself. */

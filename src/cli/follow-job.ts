@@ -1,12 +1,12 @@
 /** Shows the progress of a job's transfers, and lets Ctrl-C abort the job while it transfers or applies. */
-import { milliseconds } from "../base/time/monotonic.js";
-import { restOfRepair, type RestOfRepair } from "../engine/apply/rest-of-repair.js";
-import type { JobEvent } from "../jobs/events.js";
-import type { JobOptions } from "../jobs/run/job.js";
-import { movedText, transferLine } from "../render/progress.js";
-import { leavingSignal, onInterrupt, type Interrupt } from "./interrupt.js";
-import type { Session } from "./session.js";
-import { surveyView } from "./survey-view.js";
+import { milliseconds } from "../base/time/monotonic.ts";
+import { restOfRepair, type RestOfRepair } from "../engine/apply/rest-of-repair.ts";
+import type { JobEvent } from "../jobs/events.ts";
+import type { JobOptions } from "../jobs/run/job.ts";
+import { movedText, transferLine } from "../render/progress.ts";
+import { leavingSignal, onInterrupt, type Interrupt } from "./interrupt.ts";
+import type { Session } from "./session.ts";
+import { surveyView } from "./survey-view.ts";
 
 export type OnEvent = NonNullable<JobOptions["onEvent"]>;
 

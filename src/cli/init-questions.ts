@@ -1,9 +1,9 @@
 /** What `init` asks when no flag, file or variable names the members. The rules of the file judge each answer at once. */
-import { QuorateError, QuorateErrors } from "../base/errors/errors.js";
-import { fitted } from "../render/wrap.js";
-import { init, type InitRequest } from "../jobs/init/init.js";
-import { withQuestions, type Ask } from "./ask.js";
-import type { Session } from "./session.js";
+import { QuorateError, QuorateErrors } from "../base/errors/errors.ts";
+import { fitted } from "../render/wrap.ts";
+import { init, type InitRequest } from "../jobs/init/init.ts";
+import { withQuestions, type Ask } from "./ask.ts";
+import type { Session } from "./session.ts";
 
 interface Dialogue {
   readonly session: Session;

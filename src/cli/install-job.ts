@@ -2,13 +2,13 @@
 import { existsSync, statSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { Option, type Command } from "commander";
-import { demandLinux } from "../base/files/demand-linux.js";
-import { ownCommand } from "../base/files/package-file.js";
-import { confinementOf, likelyDenials } from "../adapters/schedule/confinement.js";
-import { inheritedFrom } from "../adapters/schedule/environment.js";
-import { unitsOf, variableFilesOf, type Job } from "../adapters/schedule/unit-text.js";
-import { installJob, jobState, removeJob, unitFolder } from "../adapters/schedule/units.js";
-import { exit, type Session } from "./session.js";
+import { demandLinux } from "../base/files/demand-linux.ts";
+import { ownCommand } from "../base/files/package-file.ts";
+import { confinementOf, likelyDenials } from "../adapters/schedule/confinement.ts";
+import { inheritedFrom } from "../adapters/schedule/environment.ts";
+import { unitsOf, variableFilesOf, type Job } from "../adapters/schedule/unit-text.ts";
+import { installJob, jobState, removeJob, unitFolder } from "../adapters/schedule/units.ts";
+import { exit, type Session } from "./session.ts";
 
 export interface JobOptions {
   readonly system?: boolean;

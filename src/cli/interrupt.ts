@@ -2,8 +2,8 @@
  * Ctrl-C: once to stop after the current stage, twice to stop at once. SIGTERM is sent only once, so it gives the stage
  * a few seconds. Stopping at once is safe: the next run continues from what it observes.
  */
-import { Access } from "../world/access.js";
-import { exit, type Session } from "./session.js";
+import { Access } from "../world/access.ts";
+import { exit, type Session } from "./session.ts";
 
 export interface Interrupt {
   readonly signal: AbortSignal;

@@ -1,12 +1,12 @@
 /** Shows events as they come: live lines on a terminal, plain lines elsewhere, one JSON value per line with --json. */
-import type { RunEvent } from "../engine/apply/events.js";
-import { elapsed } from "../render/duration.js";
-import { eventLine, eventLines } from "../render/event-line.js";
-import { afterEvent, notBegun, progressLines, type Progress } from "../render/progress.js";
-import { eventJson } from "../render/run-json.js";
-import { spreadLines } from "../render/table.js";
-import { cut, fitted } from "../render/wrap.js";
-import type { Session } from "./session.js";
+import type { RunEvent } from "../engine/apply/events.ts";
+import { elapsed } from "../render/duration.ts";
+import { eventLine, eventLines } from "../render/event-line.ts";
+import { afterEvent, notBegun, progressLines, type Progress } from "../render/progress.ts";
+import { eventJson } from "../render/run-json.ts";
+import { spreadLines } from "../render/table.ts";
+import { cut, fitted } from "../render/wrap.ts";
+import type { Session } from "./session.ts";
 
 export interface View {
   readonly progress: Progress;

@@ -1,9 +1,9 @@
 /** Options for the login on hosts, for the verbs that write a cluster file. */
 import type { Command } from "commander";
-import type { Draft } from "../cluster-file/draft.js";
-import { writtenPath } from "../cluster-file/file-context.js";
-import type { Session } from "./session.js";
-import { underHeading } from "./verb.js";
+import type { Draft } from "../cluster-file/draft.ts";
+import { writtenPath } from "../cluster-file/file-context.ts";
+import type { Session } from "./session.ts";
+import { underHeading } from "./verb.ts";
 
 export interface LoginOptions {
   readonly sshUser?: string | undefined;

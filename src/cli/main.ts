@@ -1,7 +1,7 @@
 #!/usr/bin/env node
 /** Runs the command line. */
-import { useCompileCache } from "./compile-cache.js";
-import { keepThreadPoolAwake } from "./thread-pool.js";
+import { useCompileCache } from "./compile-cache.ts";
+import { keepThreadPoolAwake } from "./thread-pool.ts";
 
 // npm only warns of an old Node, and a timer keeps the Node that it was installed with. The executable has 24.
 if (Number.parseInt(process.versions.node, 10) < 24) {
@@ -14,7 +14,7 @@ useCompileCache(process.env);
 keepThreadPoolAwake();
 
 async function main(): Promise<never> {
-  const [{ run }, { processTerminal }] = await Promise.all([import("./program.js"), import("./terminal.js")]);
+  const [{ run }, { processTerminal }] = await Promise.all([import("./program.ts"), import("./terminal.ts")]);
   // Output to files, pipes and terminals is written at once, so exiting without waiting for idle connections is safe.
   process.exit((await run(process.argv.slice(2), processTerminal())) || process.exitCode);
 }

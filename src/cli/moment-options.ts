@@ -1,8 +1,8 @@
 /** Options that choose a moment in the backups and the archive. */
 import { InvalidArgumentError, Option, type Command } from "commander";
-import { parseDuration } from "../cluster-file/quantities.js";
-import type { Moment } from "../data/archive/moment.js";
-import { revision } from "./verb.js";
+import { parseDuration } from "../cluster-file/quantities.ts";
+import type { Moment } from "../data/archive/moment.ts";
+import { revision } from "./verb.ts";
 
 export type MomentOptions = Pick<Moment, "revision" | "time">;
 

@@ -1,10 +1,10 @@
 /** Flags of `plan`, `up`, `upgrade` and `undo` that allow what a plan does not do by default. */
 import type { Command } from "commander";
-import type { Allowances } from "../jobs/run/options.js";
-import { declareLoggedInput, declareSecrets, type SecretOptions } from "./secrets.js";
-import { collect, declareRevert, underHeading } from "./verb.js";
-import { time } from "./moment-options.js";
-import type { RevertOptions } from "../jobs/run/applied/compare-file.js";
+import type { Allowances } from "../jobs/run/options.ts";
+import { declareLoggedInput, declareSecrets, type SecretOptions } from "./secrets.ts";
+import { collect, declareRevert, underHeading } from "./verb.ts";
+import { time } from "./moment-options.ts";
+import type { RevertOptions } from "../jobs/run/applied/compare-file.ts";
 
 export interface PlanningFlags extends SecretOptions, Allowances, RevertOptions {}
 

@@ -1,12 +1,12 @@
 /** Print what a verb threw. The stack is printed only for a fault of quorate itself, or with --verbose. */
 import { inspect } from "node:util";
-import { QuorateError, QuorateErrors } from "../base/errors/errors.js";
-import { byHand, withoutCluster } from "../base/errors/advice.js";
-import { errorJson, errorLines } from "../render/error-text.js";
-import { exit, type Session } from "./session.js";
+import { QuorateError, QuorateErrors } from "../base/errors/errors.ts";
+import { byHand, withoutCluster } from "../base/errors/advice.ts";
+import { errorJson, errorLines } from "../render/error-text.ts";
+import { exit, type Session } from "./session.ts";
 import { statSync } from "node:fs";
 import { dirname } from "node:path";
-import { userName } from "../base/files/user-name.js";
+import { userName } from "../base/files/user-name.ts";
 
 /** @param verb as far as the command line was understood @returns the exit code */
 export function printFailure(thrown: unknown, session: Session, verb?: string): number {

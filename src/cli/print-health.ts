@@ -1,9 +1,9 @@
-import type { Health, MemberHealth } from "../engine/observe/health.js";
-import { healthLines, healthSummary } from "../render/health-lines.js";
-import { verdictLines } from "../render/verdict-text.js";
-import { fitted } from "../render/wrap.js";
-import { invocationOf } from "./connection/access.js";
-import type { Session } from "./session.js";
+import type { Health, MemberHealth } from "../engine/observe/health.ts";
+import { healthLines, healthSummary } from "../render/health-lines.ts";
+import { verdictLines } from "../render/verdict-text.ts";
+import { fitted } from "../render/wrap.ts";
+import { invocationOf } from "./connection/access.ts";
+import type { Session } from "./session.ts";
 
 export function printHealth(session: Session, health: Health): void {
   // Scripts read one line per member.

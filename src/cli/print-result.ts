@@ -1,17 +1,17 @@
 /** The end of a job that changes a cluster: what is printed, and the exit code. */
-import { adviceWord } from "../base/errors/advice.js";
-import { isOfClient } from "../engine/plan/clients/client-problems.js";
-import { relocationIn } from "../engine/steps/kinds.js";
-import { keptBy } from "../engine/steps/relocation.js";
-import type { ChangeResult } from "../jobs/run/result.js";
-import { failureLines, problemBlocks, problemLines, problemListLines } from "../render/error-text.js";
-import { joinedProblems } from "../render/joined-problems.js";
-import { healthSummary } from "../render/health-lines.js";
-import { leftLines } from "../render/left-lines.js";
-import { nothingMoreToDo, nothingToDo, planLines } from "../render/plan-text.js";
-import { fitted } from "../render/wrap.js";
-import type { View } from "./live-view.js";
-import { exit, type Session } from "./session.js";
+import { adviceWord } from "../base/errors/advice.ts";
+import { isOfClient } from "../engine/plan/clients/client-problems.ts";
+import { relocationIn } from "../engine/steps/kinds.ts";
+import { keptBy } from "../engine/steps/relocation.ts";
+import type { ChangeResult } from "../jobs/run/result.ts";
+import { failureLines, problemBlocks, problemLines, problemListLines } from "../render/error-text.ts";
+import { joinedProblems } from "../render/joined-problems.ts";
+import { healthSummary } from "../render/health-lines.ts";
+import { leftLines } from "../render/left-lines.ts";
+import { nothingMoreToDo, nothingToDo, planLines } from "../render/plan-text.ts";
+import { fitted } from "../render/wrap.ts";
+import type { View } from "./live-view.ts";
+import { exit, type Session } from "./session.ts";
 
 const codes: Readonly<Record<ChangeResult["outcome"], number>> = {
   done: exit.done,

@@ -1,17 +1,17 @@
 /** The command line: parse the words, run the verb, and print what it throws. */
 import { CommanderError, type Command } from "commander";
-import { accessFlagsOf } from "./connection/flags.js";
-import { withEtcdctlHabits } from "./connection/words.js";
-import { withCommandAccess } from "./interrupt.js";
-import { withoutWriteOut } from "./parser/etcdctl.js";
-import { withKube, withoutNamespace } from "./parser/kubectl.js";
-import { callOf, treeFor, type Act, type Tree } from "./parser/tree.js";
-import { withoutHabits } from "./parser/words.js";
-import { quietSession } from "./quiet.js";
-import { exit, openSession, type CommonOptions, type Session } from "./session.js";
-import type { Terminal } from "./terminal.js";
-import { verbNamed } from "./verbs.js";
-import { keyWordsOf } from "./connection/key-words.js";
+import { accessFlagsOf } from "./connection/flags.ts";
+import { withEtcdctlHabits } from "./connection/words.ts";
+import { withCommandAccess } from "./interrupt.ts";
+import { withoutWriteOut } from "./parser/etcdctl.ts";
+import { withKube, withoutNamespace } from "./parser/kubectl.ts";
+import { callOf, treeFor, type Act, type Tree } from "./parser/tree.ts";
+import { withoutHabits } from "./parser/words.ts";
+import { quietSession } from "./quiet.ts";
+import { exit, openSession, type CommonOptions, type Session } from "./session.ts";
+import type { Terminal } from "./terminal.ts";
+import { verbNamed } from "./verbs.ts";
+import { keyWordsOf } from "./connection/key-words.ts";
 
 /** @param argv without node and script. @returns the exit code; never rejects */
 export async function run(argv: readonly string[], terminal: Terminal): Promise<number> {
@@ -33,7 +33,7 @@ export async function run(argv: readonly string[], terminal: Terminal): Promise<
         if (code !== exit.done) quiet?.release();
       } catch (error) {
         quiet?.release();
-        const { adviseOn } = await import("./connection/site-of-run.js");
+        const { adviseOn } = await import("./connection/site-of-run.ts");
         adviseOn(error, session, verb);
         throw error;
       }
@@ -44,8 +44,8 @@ export async function run(argv: readonly string[], terminal: Terminal): Promise<
     // Without a verb, the help that was printed is the whole message.
     if (error instanceof CommanderError && (error.exitCode === 0 || error.code === "commander.help"))
       return error.exitCode;
-    const { printFailure } = await import("./print-failure.js");
-    const { parserFailure } = await import("./connection/parser-failure.js");
+    const { printFailure } = await import("./print-failure.ts");
+    const { parserFailure } = await import("./connection/parser-failure.ts");
     const failure = error instanceof CommanderError ? parserFailure(error, argv, tree) : error;
     return printFailure(failure, sessionOf(), tree?.command && callOf(tree.command));
   }

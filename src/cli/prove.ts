@@ -1,15 +1,15 @@
 /** Prints the health check after a run that leaves a cluster running, and after a first start how to go on. */
 import { join, relative } from "node:path";
-import { adviceWord } from "../base/errors/advice.js";
-import type { Spec } from "../cluster-file/spec.js";
-import { currentLink } from "../engine/observe/question.js";
-import { hasEnded, type ChangeResult } from "../jobs/run/result.js";
-import { healthJson } from "../render/health-lines.js";
-import { printHealth } from "./print-health.js";
-import { codeOf } from "./print-result.js";
-import { exit, type Session } from "./session.js";
-import { advisedCommand } from "../base/errors/advised-command.js";
-import { invocationOf } from "./connection/access.js";
+import { adviceWord } from "../base/errors/advice.ts";
+import type { Spec } from "../cluster-file/spec.ts";
+import { currentLink } from "../engine/observe/question.ts";
+import { hasEnded, type ChangeResult } from "../jobs/run/result.ts";
+import { healthJson } from "../render/health-lines.ts";
+import { printHealth } from "./print-health.ts";
+import { codeOf } from "./print-result.ts";
+import { exit, type Session } from "./session.ts";
+import { advisedCommand } from "../base/errors/advised-command.ts";
+import { invocationOf } from "./connection/access.ts";
 
 /** Print the health that was checked after a run that was applied fully or partly. @returns the exit code */
 export function printProof(session: Session, result: ChangeResult): number {

@@ -1,5 +1,5 @@
 /** `--quiet`, for cron: a command that succeeds prints only its warnings, and one that does not prints everything. */
-import type { Session } from "./session.js";
+import type { Session } from "./session.ts";
 
 /** `serve` and `archive` print for ever, so only the last calls are kept. */
 const mostHeld = 1_000;

@@ -1,14 +1,14 @@
 /** Prints what a recovery reports besides its plan and its run. */
-import { quorateText } from "../base/errors/instructions.js";
-import { hasSuccessor } from "../cluster-file/replaced-member.js";
-import type { JobEvent } from "../jobs/events.js";
-import type { RecoverResult } from "../jobs/recover/options.js";
-import { diagnosisJson, setAsideJson } from "../render/diagnosis-json.js";
-import { diagnosisLines } from "../render/diagnosis-text.js";
-import { setAsideLines } from "../render/set-aside-text.js";
-import { invocationOf } from "./connection/access.js";
-import type { Session } from "./session.js";
-import { fitted } from "../render/wrap.js";
+import { quorateText } from "../base/errors/instructions.ts";
+import { hasSuccessor } from "../cluster-file/replaced-member.ts";
+import type { JobEvent } from "../jobs/events.ts";
+import type { RecoverResult } from "../jobs/recover/options.ts";
+import { diagnosisJson, setAsideJson } from "../render/diagnosis-json.ts";
+import { diagnosisLines } from "../render/diagnosis-text.ts";
+import { setAsideLines } from "../render/set-aside-text.ts";
+import { invocationOf } from "./connection/access.ts";
+import type { Session } from "./session.ts";
+import { fitted } from "../render/wrap.ts";
 
 export function printDiagnosis(session: Session, event: JobEvent): void {
   if (event.type === "loss-found") {

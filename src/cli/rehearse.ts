@@ -1,11 +1,11 @@
 /** `--rehearse` of restore, recover and rebuild. */
 import { Option, type Command } from "commander";
-import type { Context } from "../jobs/connect/context.js";
-import { rehearse, type RehearsedChoice } from "../jobs/rehearse/rehearse.js";
-import { rehearsalLines } from "../render/rehearsal-text.js";
-import { followJob } from "./follow-job.js";
-import { exit, type Session } from "./session.js";
-import { underHeading } from "./verb.js";
+import type { Context } from "../jobs/connect/context.ts";
+import { rehearse, type RehearsedChoice } from "../jobs/rehearse/rehearse.ts";
+import { rehearsalLines } from "../render/rehearsal-text.ts";
+import { followJob } from "./follow-job.ts";
+import { exit, type Session } from "./session.ts";
+import { underHeading } from "./verb.ts";
 
 export interface RehearseFlags {
   readonly rehearse?: boolean;

@@ -1,10 +1,10 @@
 /** `--html` of doctor and drill. */
-import { packageText } from "../base/files/package-file.js";
-import type { Diagnosis } from "../engine/diagnosis/diagnosis.js";
-import type { ClusterEvidence } from "../engine/diagnosis/evidence/cluster-evidence.js";
-import { drillsHtml, type DrillSeries } from "../render/report/drills.js";
-import { reportHtml, type ReportAssets } from "../render/report/report.js";
-import { writeOutput } from "../base/files/output-file.js";
+import { packageText } from "../base/files/package-file.ts";
+import type { Diagnosis } from "../engine/diagnosis/diagnosis.ts";
+import type { ClusterEvidence } from "../engine/diagnosis/evidence/cluster-evidence.ts";
+import { drillsHtml, type DrillSeries } from "../render/report/drills.ts";
+import { reportHtml, type ReportAssets } from "../render/report/report.ts";
+import { writeOutput } from "../base/files/output-file.ts";
 
 /** Only its owner may read the file, since it has log lines and names of keys. */
 export async function writeReport(path: string, evidence: ClusterEvidence, diagnosis: Diagnosis): Promise<void> {

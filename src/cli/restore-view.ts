@@ -1,16 +1,16 @@
 /** Prints what the restore of a whole cluster reports besides its plan and its run. */
-import type { Spec } from "../cluster-file/spec.js";
-import { longestSilenceMs } from "../engine/apply/events.js";
-import type { RestoreRecord } from "../engine/observe/restore-record.js";
-import { hasEnded } from "../jobs/run/result.js";
-import { reachedLines } from "../render/archive-text.js";
-import { elapsed } from "../render/duration.js";
-import { keysAccessOf, restoredLines, restoreJson, restoreLines } from "../render/restore-text.js";
-import { fitted } from "../render/wrap.js";
-import type { OnEvent } from "./follow-job.js";
-import { printSnapshotNotes } from "./keys/snapshot-options.js";
-import type { Session } from "./session.js";
-import type { VaultOptions } from "./vault-options.js";
+import type { Spec } from "../cluster-file/spec.ts";
+import { longestSilenceMs } from "../engine/apply/events.ts";
+import type { RestoreRecord } from "../engine/observe/restore-record.ts";
+import { hasEnded } from "../jobs/run/result.ts";
+import { reachedLines } from "../render/archive-text.ts";
+import { elapsed } from "../render/duration.ts";
+import { keysAccessOf, restoredLines, restoreJson, restoreLines } from "../render/restore-text.ts";
+import { fitted } from "../render/wrap.ts";
+import type { OnEvent } from "./follow-job.ts";
+import { printSnapshotNotes } from "./keys/snapshot-options.ts";
+import type { Session } from "./session.ts";
+import type { VaultOptions } from "./vault-options.ts";
 
 interface ViewFlags extends VaultOptions {
   readonly dryRun?: boolean | undefined;

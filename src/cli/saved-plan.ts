@@ -1,12 +1,12 @@
 /** `plan --json > FILE` and `up --plan FILE`: apply only the plan that was reviewed. */
 import { resolve } from "node:path";
-import { byHand, quorate } from "../base/errors/advice.js";
-import { QuorateError } from "../base/errors/errors.js";
-import { mebibyte, readBounded, whyUnreadable } from "../base/files/bounded-file.js";
-import { demandText } from "../cluster-file/text/named-file.js";
-import { digestOf } from "../engine/plan/digest.js";
-import type { Plan } from "../engine/plan/plan.js";
-import type { Session } from "./session.js";
+import { byHand, quorate } from "../base/errors/advice.ts";
+import { QuorateError } from "../base/errors/errors.ts";
+import { mebibyte, readBounded, whyUnreadable } from "../base/files/bounded-file.ts";
+import { demandText } from "../cluster-file/text/named-file.ts";
+import { digestOf } from "../engine/plan/digest.ts";
+import type { Plan } from "../engine/plan/plan.ts";
+import type { Session } from "./session.ts";
 
 /** @throws QuorateError E_NOT_CONFIRMED when the file has another plan, E_USAGE when it cannot be read */
 export async function demandSavedPlan({ terminal }: Session, path: string, plan: Plan): Promise<void> {

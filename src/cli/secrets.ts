@@ -6,14 +6,14 @@
 import { statSync } from "node:fs";
 import { resolve } from "node:path";
 import type { Command } from "commander";
-import { adviceWord, again } from "../base/errors/advice.js";
-import { QuorateError } from "../base/errors/errors.js";
-import { readSecretLine } from "../base/files/secret-file.js";
-import { Secret } from "../adapters/pki/secret.js";
-import { ask, withQuestions } from "./ask.js";
-import { declareUser } from "./connection/flags.js";
-import type { Session } from "./session.js";
-import { headings, underHeading } from "./verb.js";
+import { adviceWord, again } from "../base/errors/advice.ts";
+import { QuorateError } from "../base/errors/errors.ts";
+import { readSecretLine } from "../base/files/secret-file.ts";
+import { Secret } from "../adapters/pki/secret.ts";
+import { ask, withQuestions } from "./ask.ts";
+import { declareUser } from "./connection/flags.ts";
+import type { Session } from "./session.ts";
+import { headings, underHeading } from "./verb.ts";
 
 export interface SecretOptions {
   readonly sudoPasswordFile?: string;

@@ -1,10 +1,10 @@
 /** What every verb gets: the terminal, the common options, and the ways to write output. */
-import { adviceWord } from "../base/errors/advice.js";
-import type { TextLayout } from "../render/error-text.js";
-import { jsonText, printable } from "../render/printable.js";
-import type { AccessFlags } from "./connection/flags.js";
-import { withoutPasswords } from "./connection/passwords.js";
-import { styleOf, type Terminal } from "./terminal.js";
+import { adviceWord } from "../base/errors/advice.ts";
+import type { TextLayout } from "../render/error-text.ts";
+import { jsonText, printable } from "../render/printable.ts";
+import type { AccessFlags } from "./connection/flags.ts";
+import { withoutPasswords } from "./connection/passwords.ts";
+import { styleOf, type Terminal } from "./terminal.ts";
 
 export interface CommonOptions {
   readonly file?: string;

@@ -1,8 +1,8 @@
 /** Says which hosts are examined while a plan is made: a live line on a terminal, and elsewhere after a long silence. */
-import { longestSilenceMs } from "../engine/apply/events.js";
-import type { JobEvent } from "../jobs/events.js";
-import { cut, fitted } from "../render/wrap.js";
-import type { Session } from "./session.js";
+import { longestSilenceMs } from "../engine/apply/events.ts";
+import type { JobEvent } from "../jobs/events.ts";
+import { cut, fitted } from "../render/wrap.ts";
+import type { Session } from "./session.ts";
 
 export function surveyView(session: Session): (event: JobEvent) => void {
   let timer: NodeJS.Timeout | undefined;

@@ -1,7 +1,7 @@
 /** The terminal that a verb writes to and reads from: the process's own, or one that a test supplies. */
 import { basename } from "node:path";
 import { isatty } from "node:tty";
-import { coloured, plain, type Style } from "../render/style.js";
+import { coloured, plain, type Style } from "../render/style.ts";
 
 export interface Terminal {
   readonly out: NodeJS.WritableStream;

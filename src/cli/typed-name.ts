@@ -1,11 +1,11 @@
 /** Consent by typing the cluster's name, for what must not happen to the wrong cluster. */
 import type { Command } from "commander";
-import type { Connection } from "../cluster-file/connection.js";
-import { adviceWord, repeating } from "../base/errors/advice.js";
-import { QuorateError } from "../base/errors/errors.js";
-import type { Context } from "../jobs/connect/context.js";
-import { ask } from "./ask.js";
-import type { Session } from "./session.js";
+import type { Connection } from "../cluster-file/connection.ts";
+import { adviceWord, repeating } from "../base/errors/advice.ts";
+import { QuorateError } from "../base/errors/errors.ts";
+import type { Context } from "../jobs/connect/context.ts";
+import { ask } from "./ask.ts";
+import type { Session } from "./session.ts";
 
 export interface NameOptions {
   readonly yes?: boolean;

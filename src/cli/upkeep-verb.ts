@@ -1,7 +1,7 @@
 /** The options of the verbs that stop, restart or maintain the members as they are. */
 import type { Command } from "commander";
-import { declareSecrets, type SecretOptions } from "./secrets.js";
-import { declareChange, type ChangeOptions } from "./verb.js";
+import { declareSecrets, type SecretOptions } from "./secrets.ts";
+import { declareChange, type ChangeOptions } from "./verb.ts";
 
 export interface UpkeepOptions extends SecretOptions, ChangeOptions {
   readonly acceptDowntime?: boolean;

@@ -1,13 +1,13 @@
 /** Options for vaults and their keys. Each names a file, so that no secret is on a command line. */
 import { resolve } from "node:path";
 import type { Command } from "commander";
-import type { StoreOptions } from "../data/backup/store.js";
-import { Secret } from "../adapters/pki/secret.js";
-import type { Reader } from "../jobs/connect/snapshot/reader.js";
-import { ask } from "./ask.js";
-import type { Session } from "./session.js";
-import { collect, headings, underHeading } from "./verb.js";
-import { storeWords } from "../data/backup/store-words.js";
+import type { StoreOptions } from "../data/backup/store.ts";
+import { Secret } from "../adapters/pki/secret.ts";
+import type { Reader } from "../jobs/connect/snapshot/reader.ts";
+import { ask } from "./ask.ts";
+import type { Session } from "./session.ts";
+import { collect, headings, underHeading } from "./verb.ts";
+import { storeWords } from "../data/backup/store-words.ts";
 
 export interface VaultOptions {
   readonly vault?: readonly string[] | undefined;

@@ -1,8 +1,8 @@
 /** What the module of a verb exports, and what verbs share: options, arguments, examples. */
 import { InvalidArgumentError, type Command, type Option } from "commander";
-import { parseDuration } from "../cluster-file/quantities.js";
-import type { Session } from "./session.js";
-import type { RevertOptions } from "../jobs/run/applied/compare-file.js";
+import { parseDuration } from "../cluster-file/quantities.ts";
+import type { Session } from "./session.ts";
+import type { RevertOptions } from "../jobs/run/applied/compare-file.ts";
 
 export interface Verb {
   /** It may run beside a cluster file, so its advice must name flags and not the settings of that file. */

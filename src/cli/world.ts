@@ -1,14 +1,14 @@
 /** The session as the context of the jobs. */
-import type { Spec } from "../cluster-file/spec.js";
-import type { Context } from "../jobs/connect/context.js";
-import { fileContext } from "../jobs/connect/file-context.js";
-import { warningLines } from "../render/error-text.js";
-import { hanging } from "../render/wrap.js";
-import { accessOf } from "./connection/access.js";
-import type { ConnectionFlags } from "./connection/flags.js";
-import { secretsOf, type SecretOptions } from "./secrets.js";
-import type { Session } from "./session.js";
-import { storeOptionsOf, type VaultOptions } from "./vault-options.js";
+import type { Spec } from "../cluster-file/spec.ts";
+import type { Context } from "../jobs/connect/context.ts";
+import { fileContext } from "../jobs/connect/file-context.ts";
+import { warningLines } from "../render/error-text.ts";
+import { hanging } from "../render/wrap.ts";
+import { accessOf } from "./connection/access.ts";
+import type { ConnectionFlags } from "./connection/flags.ts";
+import { secretsOf, type SecretOptions } from "./secrets.ts";
+import type { Session } from "./session.ts";
+import { storeOptionsOf, type VaultOptions } from "./vault-options.ts";
 
 export function contextOf(session: Session, flags: SecretOptions & VaultOptions & ConnectionFlags = {}): Context {
   const { cwd, env, interactive } = session.terminal;

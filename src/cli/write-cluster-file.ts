@@ -1,6 +1,6 @@
 /** Writing the session's cluster file. */
-import { createFile, demandNoFile } from "../cluster-file/write-file.js";
-import type { Session } from "./session.js";
+import { createFile, demandNoFile } from "../cluster-file/write-file.ts";
+import type { Session } from "./session.ts";
 
 /** @throws QuorateError E_FILE_EXISTS */
 export const demandNoClusterFile = ({ terminal, file }: Session): void => demandNoFile(terminal.cwd, file);

@@ -1,5 +1,5 @@
 /** IP addresses and host names as etcd and certificates see them. */
-import { isAnyAddress } from "./any-address.js";
+import { isAnyAddress } from "./any-address.ts";
 
 export type Address =
   | { readonly kind: "ipv4" | "ipv6" | "name"; readonly text: string }

@@ -1,7 +1,7 @@
 /** Where backups go, how they are protected, and how long they are kept. */
 import { join } from "node:path";
-import type { Secret } from "../base/errors/secret.js";
-import type { VaultSpec } from "./vault-url.js";
+import type { Secret } from "../base/errors/secret.ts";
+import type { VaultSpec } from "./vault-url.ts";
 
 export const keepRules = ["last", "hourly", "daily", "weekly", "monthly", "yearly"] as const;
 /** How many backups each rule keeps. */

@@ -1,8 +1,8 @@
 import { isDeepStrictEqual } from "node:util";
-import { backupOf, type BackupSpec } from "./backup-spec.js";
-import type { Connection } from "./connection.js";
-import type { ReleaseSpec } from "./release-spec.js";
-import { usualRelease } from "./resolve/resolve.js";
+import { backupOf, type BackupSpec } from "./backup-spec.ts";
+import type { Connection } from "./connection.ts";
+import type { ReleaseSpec } from "./release-spec.ts";
+import { usualRelease } from "./resolve/resolve.ts";
 
 /**
  * The backup settings of a connection without a cluster file, also when it has none or they name no vault.

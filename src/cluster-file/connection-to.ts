@@ -1,8 +1,8 @@
 /** Endpoints and a login → Connection. Reads no file and dials nothing. */
 import { resolve } from "node:path";
-import { QuorateError } from "../base/errors/errors.js";
-import type { Connection, Login, MemberEndpoint } from "./connection.js";
-import { demandMetricsUrls } from "./metrics-urls.js";
+import { QuorateError } from "../base/errors/errors.ts";
+import type { Connection, Login, MemberEndpoint } from "./connection.ts";
+import { demandMetricsUrls } from "./metrics-urls.ts";
 
 export interface ConnectionRequest extends Login, Pick<Connection, "timeouts" | "everyMember" | "metricsUrls"> {
   /** URLs, or HOST:PORT, which means https:// when the request has a setting for TLS, and http:// otherwise. */

@@ -1,15 +1,15 @@
 /** All that is needed to talk to a cluster: endpoints and a login. */
-import { adviceWord } from "../base/errors/advice.js";
-import type { BackupSpec } from "./backup-spec.js";
-import type { HealSpec } from "./heal.js";
-import type { Login } from "./login.js";
-import type { Machines, MemberAddresses } from "./machines.js";
-import type { MaintenanceSpec } from "./maintenance.js";
-import type { MemberList } from "./member-list.js";
-import type { ReleaseSpec } from "./release-spec.js";
-import type { Spec } from "./spec.js";
-import type { Workload, WorkloadRequest } from "./workload.js";
-import type { Invocation } from "../base/errors/advised-command.js";
+import { adviceWord } from "../base/errors/advice.ts";
+import type { BackupSpec } from "./backup-spec.ts";
+import type { HealSpec } from "./heal.ts";
+import type { Login } from "./login.ts";
+import type { Machines, MemberAddresses } from "./machines.ts";
+import type { MaintenanceSpec } from "./maintenance.ts";
+import type { MemberList } from "./member-list.ts";
+import type { ReleaseSpec } from "./release-spec.ts";
+import type { Spec } from "./spec.ts";
+import type { Workload, WorkloadRequest } from "./workload.ts";
+import type { Invocation } from "../base/errors/advised-command.ts";
 
 export type { Login };
 

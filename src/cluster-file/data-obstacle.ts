@@ -1,7 +1,7 @@
 /** Why no repair may move the data of a member in a container. Pure. */
-import { namesText } from "../base/errors/advice.js";
-import type { UnsafeData } from "./unsafe-data.js";
-import type { WorkloadMember } from "./workload.js";
+import { namesText } from "../base/errors/advice.ts";
+import type { UnsafeData } from "./unsafe-data.ts";
+import type { WorkloadMember } from "./workload.ts";
 
 export const unsafeDataOf = ({ obstacle }: WorkloadMember): UnsafeData | undefined =>
   obstacle?.kind === "no-volume" ? obstacle.unsafeData : undefined;

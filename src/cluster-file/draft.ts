@@ -1,5 +1,5 @@
 /** The content of a cluster file before it is written as text. */
-import type { ClusterFile } from "./shape/schema.js";
+import type { ClusterFile } from "./shape/schema.ts";
 
 /** The shape of the cluster file, with every value as text. */
 export type Draft = ClusterFile;

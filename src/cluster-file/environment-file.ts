@@ -1,8 +1,8 @@
 /** Evaluates an environment.sh without running it: assignments, arrays, quotes and references to variables. */
 import type { Word, WordPart } from "unbash";
-import { QuorateError } from "../base/errors/errors.js";
-import { byHand, withoutCluster } from "../base/errors/advice.js";
-import { readScript, syntaxError, type Assignment, type ShellWord } from "./shell-assignments.js";
+import { QuorateError } from "../base/errors/errors.ts";
+import { byHand, withoutCluster } from "../base/errors/advice.ts";
+import { readScript, syntaxError, type Assignment, type ShellWord } from "./shell-assignments.ts";
 
 export interface Assigned {
   /** For an array, its elements with spaces between. */

@@ -1,8 +1,8 @@
 /** The tutorial's environment variables → the part of a draft that they define. */
-import { QuorateError, QuorateErrors } from "../base/errors/errors.js";
-import { parseAddress } from "./address.js";
-import type { Draft, DraftMember } from "./draft.js";
-import { canonical, splitUrl, type Url } from "./resolve/endpoint.js";
+import { QuorateError, QuorateErrors } from "../base/errors/errors.ts";
+import { parseAddress } from "./address.ts";
+import type { Draft, DraftMember } from "./draft.ts";
+import { canonical, splitUrl, type Url } from "./resolve/endpoint.ts";
 
 /** The variables that show that a shell has the tutorial's environment. */
 export const tutorialVariables = [

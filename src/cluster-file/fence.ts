@@ -3,7 +3,7 @@
  * them knows. It is part of the member's unit, so it outlasts a reboot and a killed quorate. Only a world that is
  * opened with `behindFence` reaches a member there.
  */
-import type { MemberSpec, Spec } from "./spec.js";
+import type { MemberSpec, Spec } from "./spec.ts";
 
 /** Linux routes all of 127.0.0.0/8 to the machine itself. Not 127.0.0.1, which clients on a member's host use. */
 export const fenceAddress = "127.113.0.1";

@@ -1,7 +1,7 @@
 /** How to get a file for a cluster that only flags have named. */
-import { advisedCommand, type Invocation } from "../base/errors/advised-command.js";
-import type { ByHand } from "../base/errors/remedy.js";
-import { byHand, withBlank, withoutCluster } from "../base/errors/advice.js";
+import { advisedCommand, type Invocation } from "../base/errors/advised-command.ts";
+import type { ByHand } from "../base/errors/remedy.ts";
+import { byHand, withBlank, withoutCluster } from "../base/errors/advice.ts";
 
 /** A connection file cannot name hosts, so `init` has no --ssh. */
 export function howToWriteFile(present: Invocation): ByHand {

@@ -2,7 +2,7 @@
 import { accessSync, constants, readFileSync, statSync } from "node:fs";
 import { homedir, userInfo } from "node:os";
 import { dirname, isAbsolute, join, relative, resolve } from "node:path";
-import { userName } from "../base/files/user-name.js";
+import { userName } from "../base/files/user-name.ts";
 
 export interface FileContext {
   /** Absolute path of the cluster file. */

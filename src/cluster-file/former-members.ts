@@ -1,6 +1,6 @@
 /** Members and places (a machine and its paths) in the operator's records that the cluster file no longer has. */
-import { hasSuccessor, replacedName } from "./replaced-member.js";
-import type { LinkPaths, MemberSpec, Spec } from "./spec.js";
+import { hasSuccessor, replacedName } from "./replaced-member.ts";
+import type { LinkPaths, MemberSpec, Spec } from "./spec.ts";
 
 /**
  * @returns the spec with its former members, renamed when a desired member has the same name, and with the recorded

@@ -1,10 +1,10 @@
 /** The spec of members that were found, for the plans that repair them. */
 import { posix } from "node:path";
-import { addressIn } from "./any-address.js";
-import type { Connection } from "./connection.js";
-import type { MemberAddresses } from "./machines.js";
-import { resolveConsumers, usualRelease } from "./resolve/resolve.js";
-import type { Endpoint, HostSpec, MemberSpec, ServiceSpec, Spec } from "./spec.js";
+import { addressIn } from "./any-address.ts";
+import type { Connection } from "./connection.ts";
+import type { MemberAddresses } from "./machines.ts";
+import { resolveConsumers, usualRelease } from "./resolve/resolve.ts";
+import type { Endpoint, HostSpec, MemberSpec, ServiceSpec, Spec } from "./spec.ts";
 
 export interface FoundParts {
   /** Those that have a place. */

@@ -1,10 +1,10 @@
 /** The section `heal` of a cluster file or a connection file. */
 import * as z from "zod/mini";
-import type { Problem } from "./problem.js";
-import { parseDuration } from "./quantities.js";
-import { text } from "./shape/fields.js";
-import type { MemberSpec } from "./spec.js";
-import { anyCase, parseFlag } from "./text/spelling.js";
+import type { Problem } from "./problem.ts";
+import { parseDuration } from "./quantities.ts";
+import { text } from "./shape/fields.ts";
+import type { MemberSpec } from "./spec.ts";
+import { anyCase, parseFlag } from "./text/spelling.ts";
 
 export interface HealSpec {
   readonly mode: "off" | "observe" | "on";

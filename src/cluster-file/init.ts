@@ -1,18 +1,18 @@
 /** Flags and the tutorial's environment variables → the draft that `quorate init` writes. */
-import { QuorateError, QuorateErrors } from "../base/errors/errors.js";
-import { withoutTagPrefix } from "../base/versions/versions.js";
-import { isLoopback } from "./address.js";
-import type { Draft, DraftMember } from "./draft.js";
+import { QuorateError, QuorateErrors } from "../base/errors/errors.ts";
+import { withoutTagPrefix } from "../base/versions/versions.ts";
+import { isLoopback } from "./address.ts";
+import type { Draft, DraftMember } from "./draft.ts";
 import {
   readEnvironment,
   readVariables,
   settingsOf,
   type PartialDraft,
   type TutorialEnvironment,
-} from "./environment.js";
-import { parseEnvironmentFile, type Assigned } from "./environment-file.js";
-import { canonical } from "./resolve/endpoint.js";
-import { localPorts, localSlots } from "./resolve/member.js";
+} from "./environment.ts";
+import { parseEnvironmentFile, type Assigned } from "./environment-file.ts";
+import { canonical } from "./resolve/endpoint.ts";
+import { localPorts, localSlots } from "./resolve/member.ts";
 import { createServer } from "node:net";
 
 export interface InitFlags {

@@ -3,8 +3,8 @@
  * platforms/kubeadm.
  */
 import { join } from "node:path";
-import { byHand, command, withBlank } from "../base/errors/advice.js";
-import type { ByHand, Command, Topic } from "../base/errors/remedy.js";
+import { byHand, command, withBlank } from "../base/errors/advice.ts";
+import type { ByHand, Command, Topic } from "../base/errors/remedy.ts";
 
 export const kubeadmPaths = {
   manifest: "/etc/kubernetes/manifests/etcd.yaml",

@@ -1,8 +1,8 @@
 /** What `quorate init --layout` writes: ordinary fields of the cluster file, so nothing else knows a layout. */
-import { keysBelow } from "./clients/flannel.js";
-import type { Draft } from "./draft.js";
-import { grantText, prefixGrant } from "./grant.js";
-import type { ConsumersSpec } from "./spec.js";
+import { keysBelow } from "./clients/flannel.ts";
+import type { Draft } from "./draft.ts";
+import { grantText, prefixGrant } from "./grant.ts";
+import type { ConsumersSpec } from "./spec.ts";
 
 export type LayoutName = "tutorial";
 

@@ -1,17 +1,17 @@
 /** Reads a file of either kind: a cluster file gives a Spec, and a connection file a plain Connection. */
 import * as z from "zod/mini";
-import { QuorateErrors, type QuorateError } from "../base/errors/errors.js";
-import { resolveConnection } from "./connection-file/resolve.js";
-import { judgeConnectionFile } from "./connection-file/rules.js";
-import { connectionFileSchema } from "./connection-file/shape.js";
-import type { Connection } from "./connection.js";
-import type { ReadOptions } from "./file-context.js";
-import { namesOnlyEndpoints, parseFile, readFileText, specIn, type ParsedFile } from "./load.js";
-import { pathText, type Problem } from "./problem.js";
-import { timeZoneWarnings } from "./rules/time-zones.js";
-import { valuelessWarnings } from "./rules/valueless.js";
-import { checkAgainst } from "./shape/check.js";
-import { recipientWarnings } from "./rules/recipients.js";
+import { QuorateErrors, type QuorateError } from "../base/errors/errors.ts";
+import { resolveConnection } from "./connection-file/resolve.ts";
+import { judgeConnectionFile } from "./connection-file/rules.ts";
+import { connectionFileSchema } from "./connection-file/shape.ts";
+import type { Connection } from "./connection.ts";
+import type { ReadOptions } from "./file-context.ts";
+import { namesOnlyEndpoints, parseFile, readFileText, specIn, type ParsedFile } from "./load.ts";
+import { pathText, type Problem } from "./problem.ts";
+import { timeZoneWarnings } from "./rules/time-zones.ts";
+import { valuelessWarnings } from "./rules/valueless.ts";
+import { checkAgainst } from "./shape/check.ts";
+import { recipientWarnings } from "./rules/recipients.ts";
 
 export interface ConnectionReading {
   /** `specBehind` tells the kind. */

@@ -1,17 +1,17 @@
 /** cluster.yaml → Spec. Checks text, shape, values and rules, and reports all problems of the file at once. */
 import { relative, resolve } from "node:path";
-import { count } from "../base/errors/count.js";
-import { QuorateError, QuorateErrors } from "../base/errors/errors.js";
-import { pathText, type Problem, type YamlPath } from "./problem.js";
-import { resolveSpec, type LeftOut } from "./resolve/resolve.js";
-import { judge } from "./rules.js";
-import { checkShape } from "./shape/check.js";
-import type { Spec } from "./spec.js";
-import { fileContextOf, type FileContext, type ReadOptions } from "./file-context.js";
-import { needsHosts } from "./needs-hosts.js";
-import { timeZoneWarnings } from "./rules/time-zones.js";
-import { valuelessWarnings } from "./rules/valueless.js";
-import { readNamed } from "./text/named-file.js";
+import { count } from "../base/errors/count.ts";
+import { QuorateError, QuorateErrors } from "../base/errors/errors.ts";
+import { pathText, type Problem, type YamlPath } from "./problem.ts";
+import { resolveSpec, type LeftOut } from "./resolve/resolve.ts";
+import { judge } from "./rules.ts";
+import { checkShape } from "./shape/check.ts";
+import type { Spec } from "./spec.ts";
+import { fileContextOf, type FileContext, type ReadOptions } from "./file-context.ts";
+import { needsHosts } from "./needs-hosts.ts";
+import { timeZoneWarnings } from "./rules/time-zones.ts";
+import { valuelessWarnings } from "./rules/valueless.ts";
+import { readNamed } from "./text/named-file.ts";
 import {
   decodeText,
   mostProblems,
@@ -19,11 +19,11 @@ import {
   type ClusterDocument,
   plainValue,
   type Plain,
-} from "./text/document.js";
-import { positionOf } from "./text/positions.js";
-import { pingPath } from "./text/secret-ping.js";
-import type { ClusterFile } from "./shape/schema.js";
-import { recipientWarnings } from "./rules/recipients.js";
+} from "./text/document.ts";
+import { positionOf } from "./text/positions.ts";
+import { pingPath } from "./text/secret-ping.ts";
+import type { ClusterFile } from "./shape/schema.ts";
+import { recipientWarnings } from "./rules/recipients.ts";
 
 export { readNamed };
 

@@ -1,5 +1,5 @@
-import type { Spec } from "./spec.js";
-import { wasFound } from "./target.js";
+import type { Spec } from "./spec.ts";
+import { wasFound } from "./target.ts";
 
 /** Whether the members run on the operator's machine (`hosts: local`), with no network between them. */
 export const isLocalCluster = ({ members }: Pick<Spec, "members">): boolean =>

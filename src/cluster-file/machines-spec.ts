@@ -1,8 +1,8 @@
 /** The spec of members that were found on machines, for the plans that repair them. */
-import type { Connection } from "./connection.js";
-import { foundMember, specOfFound } from "./found-spec.js";
-import type { MachineMember, Machines } from "./machines.js";
-import type { MemberSpec, ServiceSpec, Spec } from "./spec.js";
+import type { Connection } from "./connection.ts";
+import { foundMember, specOfFound } from "./found-spec.ts";
+import type { MachineMember, Machines } from "./machines.ts";
+import type { MemberSpec, ServiceSpec, Spec } from "./spec.ts";
 
 export function specOfMachines(connection: Connection, machines: Machines, records: string): Spec {
   const [first] = machines.members;

@@ -1,7 +1,7 @@
 /** Members that were found on this machine, or on hosts that were named. No file describes them. Types only. */
-import type { MachinePlace } from "./place.js";
-import type { OwnersStart } from "./start-script.js";
-import type { FoundTrust, ListenerFiles } from "./workload.js";
+import type { MachinePlace } from "./place.ts";
+import type { OwnersStart } from "./start-script.ts";
+import type { FoundTrust, ListenerFiles } from "./workload.ts";
 
 /** What names the hosts. */
 export interface HostsRequest {

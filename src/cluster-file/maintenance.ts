@@ -1,9 +1,9 @@
 /** The section `maintenance` of the cluster file. */
 import * as z from "zod/mini";
-import type { Connection } from "./connection.js";
-import { optional, text } from "./shape/fields.js";
-import { isZone } from "./time-zone.js";
-import { mayEndInAfternoon, windowPattern, windowText } from "./window.js";
+import type { Connection } from "./connection.ts";
+import { optional, text } from "./shape/fields.ts";
+import { isZone } from "./time-zone.ts";
+import { mayEndInAfternoon, windowPattern, windowText } from "./window.ts";
 
 export interface MaintenanceSpec {
   /** Matches `windowPattern`; undefined: any time. */

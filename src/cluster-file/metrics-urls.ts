@@ -1,6 +1,6 @@
 /** Where members serve their metrics when the client port has only gRPC, as with k3s. */
-import { QuorateError } from "../base/errors/errors.js";
-import type { Connection } from "./connection.js";
+import { QuorateError } from "../base/errors/errors.ts";
+import type { Connection } from "./connection.ts";
 
 export const metricsUrlForms = "http://HOST:PORT or https://HOST:PORT";
 

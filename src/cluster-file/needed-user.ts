@@ -1,6 +1,6 @@
 /** Whether the cluster file has a user that fits a client, and which lines it needs if not. */
-import type { AuthSpec, PasswordSource } from "./auth-spec.js";
-import { parseGrant, prefixGrant, spans } from "./grant.js";
+import type { AuthSpec, PasswordSource } from "./auth-spec.ts";
+import { parseGrant, prefixGrant, spans } from "./grant.ts";
 
 export interface NeededUser {
   readonly name: string;

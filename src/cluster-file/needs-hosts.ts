@@ -1,4 +1,4 @@
-import { QuorateError } from "../base/errors/errors.js";
+import { QuorateError } from "../base/errors/errors.ts";
 
 /** For work that needs hosts, on a connection. @param file the connection file, if there is one */
 export const needsHosts = (file?: string): QuorateError =>

@@ -1,6 +1,6 @@
 /** Where a member's process and files are. Types only. */
-import type { HostSpec, ServiceSpec } from "./spec.js";
-import type { ContainerPlace, EngineAccess } from "./workload.js";
+import type { HostSpec, ServiceSpec } from "./spec.ts";
+import type { ContainerPlace, EngineAccess } from "./workload.ts";
 
 export type Place = MachinePlace | ContainerPlace | NoPlace;
 

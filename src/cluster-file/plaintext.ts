@@ -1,5 +1,5 @@
 /** For a change to TLS: the listeners that are still plaintext in the operator's records. */
-import type { MemberSpec, Spec } from "./spec.js";
+import type { MemberSpec, Spec } from "./spec.ts";
 
 const isPlain = ({ client }: MemberSpec): boolean => client.url.startsWith("http://");
 

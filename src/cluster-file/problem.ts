@@ -1,6 +1,6 @@
 /** A problem in a cluster file, before its line and column are known. */
-import type { ErrorCode } from "../base/errors/errors.js";
-import type { Remedy } from "../base/errors/remedy.js";
+import type { ErrorCode } from "../base/errors/errors.ts";
+import type { Remedy } from "../base/errors/remedy.ts";
 
 /** Keys and indexes from the top of the file. */
 export type YamlPath = readonly (string | number)[];

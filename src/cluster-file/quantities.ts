@@ -1,5 +1,5 @@
 /** Parses and formats durations and sizes. Ambiguous forms are refused: "8G" could be 8 GB or 8 GiB. */
-import { anyCase } from "./text/spelling.js";
+import { anyCase } from "./text/spelling.ts";
 
 const number = "\\d+(?:\\.\\d+)?";
 

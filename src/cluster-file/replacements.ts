@@ -1,7 +1,7 @@
 /** Spares that have taken the place of members, while the cluster file does not say so yet. Pure. */
-import { namesText } from "../base/errors/advice.js";
-import { QuorateError } from "../base/errors/errors.js";
-import type { MemberSpec, Spec } from "./spec.js";
+import { namesText } from "../base/errors/advice.ts";
+import { QuorateError } from "../base/errors/errors.ts";
+import type { MemberSpec, Spec } from "./spec.ts";
 
 export interface Replacement {
   /** The name of the member whose host was dead. */

@@ -1,6 +1,6 @@
 /** Paths in directories that other programs use too: `paths.links` and `paths.ca-copy`. */
 import { posix } from "node:path";
-import type { LinkName, MemberSpec, PathsSpec } from "./spec.js";
+import type { LinkName, MemberSpec, PathsSpec } from "./spec.ts";
 
 export const linkNames: readonly LinkName[] = ["etcd", "etcdctl", "cert", "key"];
 

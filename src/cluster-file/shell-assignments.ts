@@ -1,6 +1,6 @@
 /** Finds the commands of a shell script that set variables, and tells which of them run only under a condition. */
 import { forEachChild, parse, type Command, type SyntaxNode, type Word } from "unbash";
-import { withLineFeeds } from "../base/files/user-text.js";
+import { withLineFeeds } from "../base/files/user-text.ts";
 
 export interface ShellWord {
   readonly text: string;

@@ -2,17 +2,17 @@
  * The desired state, fully resolved: defaults filled in, names checked, frozen. All other modules use this instead of
  * cluster.yaml.
  */
-import { invariant } from "../base/errors/errors.js";
-import type { Secret } from "../base/errors/secret.js";
-import type { ReleaseSpec } from "./release-spec.js";
-import type { MaintenanceSpec } from "./maintenance.js";
-import type { AuthSpec } from "./auth-spec.js";
-import type { BackupSpec } from "./backup-spec.js";
-import type { Connection, Login } from "./connection.js";
-import type { DrillSpec } from "./drill.js";
-import type { Replacement } from "./replacements.js";
-import type { StartScript } from "./start-script.js";
-import type { ListedClient } from "./clients/listed-client.js";
+import { invariant } from "../base/errors/errors.ts";
+import type { Secret } from "../base/errors/secret.ts";
+import type { ReleaseSpec } from "./release-spec.ts";
+import type { MaintenanceSpec } from "./maintenance.ts";
+import type { AuthSpec } from "./auth-spec.ts";
+import type { BackupSpec } from "./backup-spec.ts";
+import type { Connection, Login } from "./connection.ts";
+import type { DrillSpec } from "./drill.ts";
+import type { Replacement } from "./replacements.ts";
+import type { StartScript } from "./start-script.ts";
+import type { ListedClient } from "./clients/listed-client.ts";
 
 export interface Spec extends Connection {
   /** By member. A survey adds them for members that were found. */

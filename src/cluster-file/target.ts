@@ -1,9 +1,9 @@
 /** What a connection leads to, as one tagged value, and the place of each member in it. Pure. */
-import { specBehind, type Connection } from "./connection.js";
-import type { Machines } from "./machines.js";
-import type { MachinePlace, Place } from "./place.js";
-import type { MemberSpec, Spec } from "./spec.js";
-import type { Workload } from "./workload.js";
+import { specBehind, type Connection } from "./connection.ts";
+import type { Machines } from "./machines.ts";
+import type { MachinePlace, Place } from "./place.ts";
+import type { MemberSpec, Spec } from "./spec.ts";
+import type { Workload } from "./workload.ts";
 
 export type ClusterTarget =
   | { readonly kind: "cluster-file"; readonly spec: Spec }

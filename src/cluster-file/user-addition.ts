@@ -1,10 +1,10 @@
 /** The user and the role that quorate adds to the cluster file for a client, as values. */
 import { isDeepStrictEqual } from "node:util";
-import type { AuthSpec, LiveUsers } from "./auth-spec.js";
-import { clientKinds } from "./clients/every-kind.js";
-import { grantText, prefixGrant } from "./grant.js";
-import { missingLines, type NeededUser } from "./needed-user.js";
-import type { Spec } from "./spec.js";
+import type { AuthSpec, LiveUsers } from "./auth-spec.ts";
+import { clientKinds } from "./clients/every-kind.ts";
+import { grantText, prefixGrant } from "./grant.ts";
+import { missingLines, type NeededUser } from "./needed-user.ts";
+import type { Spec } from "./spec.ts";
 
 export interface UserAddition {
   readonly name: string;

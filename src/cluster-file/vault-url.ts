@@ -1,5 +1,5 @@
 /** One line of text names a vault, both in the cluster file and on the command line. */
-import { parseDuration } from "./quantities.js";
+import { parseDuration } from "./quantities.ts";
 
 interface Place<Kind> {
   readonly kind: Kind;

@@ -1,5 +1,5 @@
 /** A maintenance window as people write it, such as `Sat, Sun 2:00-4:00`, and its one spelling in a spec. */
-import { anyCase } from "./text/spelling.js";
+import { anyCase } from "./text/spelling.ts";
 
 export const weekdays: readonly string[] = ["Mon", "Tue", "Wed", "Thu", "Fri", "Sat", "Sun"];
 

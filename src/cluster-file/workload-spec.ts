@@ -1,14 +1,14 @@
 /** The spec of members in containers, for the plans that repair them. */
 import { posix } from "node:path";
-import { byHand, onlyIf, quorate, withBlank } from "../base/errors/advice.js";
-import { QuorateError } from "../base/errors/errors.js";
-import type { Connection } from "./connection.js";
-import { foundMember, specOfFound } from "./found-spec.js";
-import type { MemberAddresses } from "./machines.js";
-import type { MemberSpec, ServiceSpec, Spec } from "./spec.js";
-import type { ContainerStorage, Workload, WorkloadMember } from "./workload.js";
-import type { Remedy } from "../base/errors/remedy.js";
-import { afterMove, unsafeDataOf, whyUnshared } from "./data-obstacle.js";
+import { byHand, onlyIf, quorate, withBlank } from "../base/errors/advice.ts";
+import { QuorateError } from "../base/errors/errors.ts";
+import type { Connection } from "./connection.ts";
+import { foundMember, specOfFound } from "./found-spec.ts";
+import type { MemberAddresses } from "./machines.ts";
+import type { MemberSpec, ServiceSpec, Spec } from "./spec.ts";
+import type { ContainerStorage, Workload, WorkloadMember } from "./workload.ts";
+import type { Remedy } from "../base/errors/remedy.ts";
+import { afterMove, unsafeDataOf, whyUnshared } from "./data-obstacle.ts";
 
 /** A helper runs as etcd's user, so an owner is set only where that is root. */
 export const containerService: ServiceSpec = {

@@ -1,10 +1,10 @@
 /** Members that run in containers or pods. They are found there, and no file describes them. Types only. */
-import type { ComposeProject, ProjectPlace } from "./compose-project.js";
-import type { Password } from "./login.js";
-import type { HostSpec } from "./spec.js";
-import type { OwnersStart } from "./start-script.js";
-import type { SwarmTask } from "./swarm-task.js";
-import type { UnsafeData } from "./unsafe-data.js";
+import type { ComposeProject, ProjectPlace } from "./compose-project.ts";
+import type { Password } from "./login.ts";
+import type { HostSpec } from "./spec.ts";
+import type { OwnersStart } from "./start-script.ts";
+import type { SwarmTask } from "./swarm-task.ts";
+import type { UnsafeData } from "./unsafe-data.ts";
 
 export interface Workload {
   /** In a sentence, such as "StatefulSet shop/etcd". */

@@ -2,8 +2,8 @@
 import { existsSync, writeFileSync } from "node:fs";
 import { realpath, stat } from "node:fs/promises";
 import { resolve } from "node:path";
-import { QuorateError } from "../base/errors/errors.js";
-import { replaceFile } from "../base/files/durable-file.js";
+import { QuorateError } from "../base/errors/errors.ts";
+import { replaceFile } from "../base/files/durable-file.ts";
 
 /** @throws QuorateError E_FILE_EXISTS */
 export function demandNoFile(cwd: string, file: string): void {

@@ -1,5 +1,5 @@
 /** A draft → the text of cluster.yaml with comments. Reading the text returns the same values. */
-import type { Draft, DraftMember } from "./draft.js";
+import type { Draft, DraftMember } from "./draft.ts";
 
 /** The sections in the order of the file, and the comment above each. */
 const remarks: Readonly<Record<keyof Draft, string>> = {

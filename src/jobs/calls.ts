@@ -1,7 +1,7 @@
 /** The calls that are going on with one cluster, so that closing can end them. */
-import { QuorateError } from "../base/errors/errors.js";
-import { withAccess } from "../world/access.js";
-import type { Context } from "./connect/context.js";
+import { QuorateError } from "../base/errors/errors.ts";
+import { withAccess } from "../world/access.ts";
+import type { Context } from "./connect/context.ts";
 
 export class Calls {
   readonly #running = new Map<AbortController, Promise<unknown>>();

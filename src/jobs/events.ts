@@ -1,30 +1,30 @@
 /** What jobs report while they work. */
-import type { DrillReport, LeftOutDrill } from "../adapters/records/drill-report.js";
-import type { Drill } from "../cluster-file/drill.js";
-import type { Spec } from "../cluster-file/spec.js";
-import type { Reached } from "../data/archive/events.js";
-import type { KeyDifference } from "../data/keys/differences.js";
-import type { NamespaceReport } from "../data/kubernetes/restore/restored-object.js";
-import type { Deletion, OpenKey } from "../data/undo/deletion-report.js";
-import type { RunEvent } from "../engine/apply/events.js";
-import type { SetAside } from "../engine/copies/set-aside.js";
-import type { NoRepair, Repair } from "../engine/diagnosis/repair.js";
-import type { Plan, Problem } from "../engine/plan/plan.js";
-import type { PreparedRestore } from "../engine/plan/restoration.js";
-import type { Person } from "../adapters/pki/authority.js";
-import type { Revocation } from "../adapters/pki/revoke.js";
-import type { SkippedKey } from "../data/coordination/live-writes.js";
-import type { Round } from "./backup/options.js";
-import type { HeldLock } from "./run/locking.js";
-import type { Survey } from "./run/survey/survey.js";
-import type { LastingRun, PastRun } from "./up/way-back.js";
-import type { Copy } from "./doctor/copy-before-repair.js";
-import type { History } from "./drill/history.js";
-import type { MigrationPlan, MigrationStep } from "./migrate/report.js";
-import type { PlannedRecovery } from "./recover/plan-recovery.js";
-import type { ChangeResult } from "./run/result.js";
-import type { Examination } from "./doctor/examination.js";
-import type { Instructions } from "../base/errors/remedy.js";
+import type { DrillReport, LeftOutDrill } from "../adapters/records/drill-report.ts";
+import type { Drill } from "../cluster-file/drill.ts";
+import type { Spec } from "../cluster-file/spec.ts";
+import type { Reached } from "../data/archive/events.ts";
+import type { KeyDifference } from "../data/keys/differences.ts";
+import type { NamespaceReport } from "../data/kubernetes/restore/restored-object.ts";
+import type { Deletion, OpenKey } from "../data/undo/deletion-report.ts";
+import type { RunEvent } from "../engine/apply/events.ts";
+import type { SetAside } from "../engine/copies/set-aside.ts";
+import type { NoRepair, Repair } from "../engine/diagnosis/repair.ts";
+import type { Plan, Problem } from "../engine/plan/plan.ts";
+import type { PreparedRestore } from "../engine/plan/restoration.ts";
+import type { Person } from "../adapters/pki/authority.ts";
+import type { Revocation } from "../adapters/pki/revoke.ts";
+import type { SkippedKey } from "../data/coordination/live-writes.ts";
+import type { Round } from "./backup/options.ts";
+import type { HeldLock } from "./run/locking.ts";
+import type { Survey } from "./run/survey/survey.ts";
+import type { LastingRun, PastRun } from "./up/way-back.ts";
+import type { Copy } from "./doctor/copy-before-repair.ts";
+import type { History } from "./drill/history.ts";
+import type { MigrationPlan, MigrationStep } from "./migrate/report.ts";
+import type { PlannedRecovery } from "./recover/plan-recovery.ts";
+import type { ChangeResult } from "./run/result.ts";
+import type { Examination } from "./doctor/examination.ts";
+import type { Instructions } from "../base/errors/remedy.ts";
 
 /**
  * prepare: the snapshot of a restore is fetched and tried. transfer: a backup is read or written. files: a database on

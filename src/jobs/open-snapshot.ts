@@ -1,16 +1,16 @@
 /** The library's entry for those who have only a file. */
-import type { KeySet } from "../data/keys/key-set.js";
-import type { Usage, UsageChoice } from "../data/keys/usage/usage.js";
-import type { FolderChoice } from "./restore/to-dir/write-directories.js";
-import type { RestoredFolders } from "./restore/to-dir/restored-folders.js";
-import type { VerifiedSnapshot } from "./backup/prove-snapshot.js";
-import type { ClusterOptions } from "./connect/context.js";
-import { fileContext } from "./connect/file-context.js";
-import { readKeys } from "./keys/read-keys.js";
-import { du } from "./keys/du.js";
-import { restoreToFolder } from "./restore/to-dir.js";
-import type { ReadingChoice } from "./connect/snapshot/source-choice.js";
-import { verifySnapshot } from "./backup/verify-snapshot.js";
+import type { KeySet } from "../data/keys/key-set.ts";
+import type { Usage, UsageChoice } from "../data/keys/usage/usage.ts";
+import type { FolderChoice } from "./restore/to-dir/write-directories.ts";
+import type { RestoredFolders } from "./restore/to-dir/restored-folders.ts";
+import type { VerifiedSnapshot } from "./backup/prove-snapshot.ts";
+import type { ClusterOptions } from "./connect/context.ts";
+import { fileContext } from "./connect/file-context.ts";
+import { readKeys } from "./keys/read-keys.ts";
+import { du } from "./keys/du.ts";
+import { restoreToFolder } from "./restore/to-dir.ts";
+import type { ReadingChoice } from "./connect/snapshot/source-choice.ts";
+import { verifySnapshot } from "./backup/verify-snapshot.ts";
 
 export interface SnapshotOptions
   extends Pick<ClusterOptions, "cwd" | "env" | "vaults">, Pick<ReadingChoice, "skipHashCheck" | "quick" | "onEvent"> {}

@@ -1,20 +1,20 @@
 /** The only list of platforms. */
-import { bitnamiChart, bitnamiContainer } from "./bitnami/platform.js";
-import { compose } from "./compose/platform.js";
-import { ofContainers } from "./containers.js";
-import { controller } from "./controller/platform.js";
-import { docker } from "./docker/platform.js";
-import { k0s } from "./k0s/platform.js";
-import { kubeadm } from "./kubeadm/platform.js";
-import { own } from "./own/platform.js";
-import { plain } from "./plain/platform.js";
-import type { Platform } from "./platform.js";
-import { k3s, rke2 } from "./rancher/platform.js";
-import type { Site } from "./site.js";
-import { statefulSet } from "./statefulset/platform.js";
-import { swarm } from "./swarm/platform.js";
-import { systemd } from "./systemd/platform.js";
-import { talos } from "./talos/platform.js";
+import { bitnamiChart, bitnamiContainer } from "./bitnami/platform.ts";
+import { compose } from "./compose/platform.ts";
+import { ofContainers } from "./containers.ts";
+import { controller } from "./controller/platform.ts";
+import { docker } from "./docker/platform.ts";
+import { k0s } from "./k0s/platform.ts";
+import { kubeadm } from "./kubeadm/platform.ts";
+import { own } from "./own/platform.ts";
+import { plain } from "./plain/platform.ts";
+import type { Platform } from "./platform.ts";
+import { k3s, rke2 } from "./rancher/platform.ts";
+import type { Site } from "./site.ts";
+import { statefulSet } from "./statefulset/platform.ts";
+import { swarm } from "./swarm/platform.ts";
+import { systemd } from "./systemd/platform.ts";
+import { talos } from "./talos/platform.ts";
 
 /** The first that recognizes a cluster is taken, so one that builds on another comes before it. */
 export const everyPlatform: readonly Platform[] = [

@@ -1,16 +1,16 @@
 /** Remedies in the words of a platform, with the names and flags of a site. Pure. */
-import { inWords, type Way } from "../base/errors/instructions.js";
-import type { Command, Instructions, Remedy } from "../base/errors/remedy.js";
-import { platformAt } from "./every-platform.js";
-import { byVerbs } from "./own/platform.js";
-import { inConfigFile } from "./plain/config-file.js";
-import { plainWay } from "./plain/platform.js";
-import { keeps, type Platform } from "./platform.js";
-import { certificateFlags } from "./signs.js";
-import { memberAt, type Site, type SiteMember } from "./site.js";
-import { line, say } from "./words.js";
-import { advisedCommand } from "../base/errors/advised-command.js";
-import { volumeBefore } from "./plain/volume.js";
+import { inWords, type Way } from "../base/errors/instructions.ts";
+import type { Command, Instructions, Remedy } from "../base/errors/remedy.ts";
+import { platformAt } from "./every-platform.ts";
+import { byVerbs } from "./own/platform.ts";
+import { inConfigFile } from "./plain/config-file.ts";
+import { plainWay } from "./plain/platform.ts";
+import { keeps, type Platform } from "./platform.ts";
+import { certificateFlags } from "./signs.ts";
+import { memberAt, type Site, type SiteMember } from "./site.ts";
+import { line, say } from "./words.ts";
+import { advisedCommand } from "../base/errors/advised-command.ts";
+import { volumeBefore } from "./plain/volume.ts";
 
 export const instructionsFor = (
   remedies: readonly Remedy[],

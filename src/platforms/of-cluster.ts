@@ -1,17 +1,17 @@
 /** The platform of a connection or a spec, and advice for it where there is no other evidence. Pure. */
-import type { Advice } from "../base/errors/advised.js";
-import { catalogue } from "../base/errors/catalogue.js";
-import { QuorateError, type ErrorCode } from "../base/errors/errors.js";
-import { partsOf, type Spoken } from "../base/errors/instructions.js";
-import type { Instructions, Remedy, Topic } from "../base/errors/remedy.js";
-import { hasClusterFile, specBehind, type Connection } from "../cluster-file/connection.js";
-import type { MachineMember } from "../cluster-file/machines.js";
-import type { ContainerPlace, WorkloadMember } from "../cluster-file/workload.js";
-import { platformAt } from "./every-platform.js";
-import { instructionsFor, wayAt } from "./instructions.js";
-import { keeps, type Platform } from "./platform.js";
-import type { Origin, Site, SiteMember } from "./site.js";
-import { unsafeDataOf } from "../cluster-file/data-obstacle.js";
+import type { Advice } from "../base/errors/advised.ts";
+import { catalogue } from "../base/errors/catalogue.ts";
+import { QuorateError, type ErrorCode } from "../base/errors/errors.ts";
+import { partsOf, type Spoken } from "../base/errors/instructions.ts";
+import type { Instructions, Remedy, Topic } from "../base/errors/remedy.ts";
+import { hasClusterFile, specBehind, type Connection } from "../cluster-file/connection.ts";
+import type { MachineMember } from "../cluster-file/machines.ts";
+import type { ContainerPlace, WorkloadMember } from "../cluster-file/workload.ts";
+import { platformAt } from "./every-platform.ts";
+import { instructionsFor, wayAt } from "./instructions.ts";
+import { keeps, type Platform } from "./platform.ts";
+import type { Origin, Site, SiteMember } from "./site.ts";
+import { unsafeDataOf } from "../cluster-file/data-obstacle.ts";
 
 /** Only members that were found are known. For all others, remedies keep the names that they are given. */
 export const siteOfCluster = (cluster: Connection): Site => ({

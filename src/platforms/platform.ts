@@ -1,7 +1,7 @@
 /** Who runs etcd. Each platform is a folder here, and a line in every-platform.ts. */
-import type { Command, Remedy, Topic } from "../base/errors/remedy.js";
-import type { MemberSpec, SuppliedPair } from "../cluster-file/spec.js";
-import type { Site } from "./site.js";
+import type { Command, Remedy, Topic } from "../base/errors/remedy.ts";
+import type { MemberSpec, SuppliedPair } from "../cluster-file/spec.ts";
+import type { Site } from "./site.ts";
 
 export interface Platform {
   /** As in JSON and bundles, such as "kubeadm". */

@@ -1,8 +1,8 @@
 /** What platforms read in a site to recognize themselves, and to choose the member at which etcdctl runs. */
-import type { Command } from "../base/errors/remedy.js";
-import type { Site, SiteMember } from "./site.js";
-import { known, type Word } from "./words.js";
-import { initialMembers } from "../cluster-file/flags/initial-cluster.js";
+import type { Command } from "../base/errors/remedy.ts";
+import type { Site, SiteMember } from "./site.ts";
+import { known, type Word } from "./words.ts";
+import { initialMembers } from "../cluster-file/flags/initial-cluster.ts";
 
 export const isWrappedBy = ({ origin }: SiteMember, ...wrappers: readonly string[]): boolean =>
   origin?.wrappers?.some((wrapper) => wrappers.includes(wrapper)) === true;

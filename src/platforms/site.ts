@@ -1,8 +1,8 @@
 /** What a platform knows of a cluster when it advises: the real names, IDs and paths. */
-import type { Sudo } from "../base/errors/remedy.js";
-import type { ComposeProject } from "../cluster-file/compose-project.js";
-import type { SwarmTask } from "../cluster-file/swarm-task.js";
-import type { UnsafeData } from "../cluster-file/unsafe-data.js";
+import type { Sudo } from "../base/errors/remedy.ts";
+import type { ComposeProject } from "../cluster-file/compose-project.ts";
+import type { SwarmTask } from "../cluster-file/swarm-task.ts";
+import type { UnsafeData } from "../cluster-file/unsafe-data.ts";
 
 export interface Site {
   /** The ID of the platform where it is known beforehand, as from a cluster file. */

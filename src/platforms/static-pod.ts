@@ -1,6 +1,6 @@
 /** etcd as a static pod of a control plane, which kubeadm and RKE2 both name after its node. */
-import type { Command } from "../base/errors/remedy.js";
-import { joinedWord, known, line } from "./words.js";
+import type { Command } from "../base/errors/remedy.ts";
+import { joinedWord, known, line } from "./words.ts";
 
 /** @param login etcdctl's flags for the certificates in the pod */
 export function inStaticPod(

@@ -1,7 +1,7 @@
 /** Steps and commands with outside text in them, such as names from a log. */
-import { byHand, namesText } from "../base/errors/advice.js";
-import type { ByHand, Command, Remedy } from "../base/errors/remedy.js";
-import { membersAt, type Site, type SiteMember } from "./site.js";
+import { byHand, namesText } from "../base/errors/advice.ts";
+import type { ByHand, Command, Remedy } from "../base/errors/remedy.ts";
+import { membersAt, type Site, type SiteMember } from "./site.ts";
 
 /** A word in capitals that the operator must replace, or a text with such words. */
 export interface Blank {

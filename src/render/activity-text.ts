@@ -1,10 +1,10 @@
 /** The result of `du --watch`, as text and as JSON. */
-import { bytesField, keyText } from "../data/keys/key-text.js";
-import type { Activity, NamedWrites, Writes } from "../data/keys/usage/activity.js";
-import type { TextLayout } from "./error-text.js";
-import { size } from "./size.js";
-import { namedRows } from "./usage-text.js";
-import { wrap } from "./wrap.js";
+import { bytesField, keyText } from "../data/keys/key-text.ts";
+import type { Activity, NamedWrites, Writes } from "../data/keys/usage/activity.ts";
+import type { TextLayout } from "./error-text.ts";
+import { size } from "./size.ts";
+import { namedRows } from "./usage-text.ts";
+import { wrap } from "./wrap.ts";
 
 export function activityLines(activity: Activity, layout: TextLayout): string[] {
   const { source, seconds, total, prefixes, keys, writers, requests, counted, uncounted } = activity;

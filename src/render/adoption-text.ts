@@ -1,13 +1,13 @@
 /** The text of an adoption: the cluster's members, the audit, and what else the first change will bring. */
-import { count } from "../base/errors/count.js";
-import type { Adoption } from "../jobs/adopt/report-types.js";
-import type { Difference } from "../jobs/adopt/differences.js";
-import { nameOf, type InspectedMember } from "../jobs/connect/discovery/discovered-member.js";
-import { adviceLines } from "./advice-text.js";
-import { diffLines } from "./diff-text.js";
-import type { TextLayout } from "./error-text.js";
-import { spreadLines, titledTable } from "./table.js";
-import { fitted, wrap } from "./wrap.js";
+import { count } from "../base/errors/count.ts";
+import type { Adoption } from "../jobs/adopt/report-types.ts";
+import type { Difference } from "../jobs/adopt/differences.ts";
+import { nameOf, type InspectedMember } from "../jobs/connect/discovery/discovered-member.ts";
+import { adviceLines } from "./advice-text.ts";
+import { diffLines } from "./diff-text.ts";
+import type { TextLayout } from "./error-text.ts";
+import { spreadLines, titledTable } from "./table.ts";
+import { fitted, wrap } from "./wrap.ts";
 
 export function adoptionLines({ members, spec, advice, differences }: Adoption, layout: TextLayout): string[] {
   const { style, width } = layout;

@@ -1,8 +1,8 @@
 /** Advice as text: what was found, why it matters, and what to do. */
-import { count } from "../base/errors/count.js";
-import type { Advice } from "../engine/diagnosis/advice/advice.js";
-import type { TextLayout } from "./error-text.js";
-import { hanging } from "./wrap.js";
+import { count } from "../base/errors/count.ts";
+import type { Advice } from "../engine/diagnosis/advice/advice.ts";
+import type { TextLayout } from "./error-text.ts";
+import { hanging } from "./wrap.ts";
 
 const words: Readonly<Record<Advice["severity"], string>> = { critical: "critical", warn: "warning", note: "note" };
 

@@ -1,12 +1,12 @@
 /** The archive, as text. */
-import { count } from "../base/errors/count.js";
-import type { ArchiveEvent, ChainRow, MergeRow, Reached } from "../data/archive/events.js";
-import { elapsed } from "./duration.js";
-import { size } from "./size.js";
-import type { TextLayout } from "./error-text.js";
-import { titledTable } from "./table.js";
-import type { Invocation } from "../base/errors/advised-command.js";
-import { quorateText } from "../base/errors/instructions.js";
+import { count } from "../base/errors/count.ts";
+import type { ArchiveEvent, ChainRow, MergeRow, Reached } from "../data/archive/events.ts";
+import { elapsed } from "./duration.ts";
+import { size } from "./size.ts";
+import type { TextLayout } from "./error-text.ts";
+import { titledTable } from "./table.ts";
+import type { Invocation } from "../base/errors/advised-command.ts";
+import { quorateText } from "../base/errors/instructions.ts";
 
 export function archiveLine(event: ArchiveEvent): string {
   if (event.type === "archive-following")

@@ -1,15 +1,15 @@
 /** Pins, copies and the next backup, for people. */
-import { count } from "../base/errors/count.js";
-import { size } from "../base/files/size-text.js";
-import { timeInZone } from "../cluster-file/time-zone.js";
-import type { Pin } from "../data/backup/backup.js";
-import type { Decision } from "../data/backup/retention.js";
-import type { BackupRow } from "../data/backup/rows.js";
-import type { BackupState } from "../data/backup/state.js";
-import type { CopiedBackup } from "../data/backup/copied.js";
-import { shortSpan, signedLines } from "./backup-text.js";
-import type { TextLayout } from "./error-text.js";
-import { hanging } from "./wrap.js";
+import { count } from "../base/errors/count.ts";
+import { size } from "../base/files/size-text.ts";
+import { timeInZone } from "../cluster-file/time-zone.ts";
+import type { Pin } from "../data/backup/backup.ts";
+import type { Decision } from "../data/backup/retention.ts";
+import type { BackupRow } from "../data/backup/rows.ts";
+import type { BackupState } from "../data/backup/state.ts";
+import type { CopiedBackup } from "../data/backup/copied.ts";
+import { shortSpan, signedLines } from "./backup-text.ts";
+import type { TextLayout } from "./error-text.ts";
+import { hanging } from "./wrap.ts";
 
 export const pinText = ({ label }: Pin): string => (label === undefined ? "pinned" : `pinned as "${label}"`);
 

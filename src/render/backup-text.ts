@@ -1,19 +1,19 @@
 /** Backups for people. */
-import { laterElsewhereNotes } from "../data/backup/taken-elsewhere.js";
-import { quorateText } from "../base/errors/instructions.js";
-import type { Backup, UnknownKey } from "../data/backup/backup.js";
-import type { VaultProblem } from "../data/backup/failure.js";
-import type { Manifest, Proof } from "../data/backup/manifest.js";
-import { isOfConnection } from "../data/backup/owner.js";
-import type { BackupRow } from "../data/backup/rows.js";
-import type { PassedOver } from "../data/backup/source.js";
-import type { BackupState } from "../data/backup/state.js";
-import { elapsed } from "./duration.js";
-import type { TextLayout } from "./error-text.js";
-import { size } from "./size.js";
-import { titledTable } from "./table.js";
-import { fitted, hanging } from "./wrap.js";
-import type { Invocation } from "../base/errors/advised-command.js";
+import { laterElsewhereNotes } from "../data/backup/taken-elsewhere.ts";
+import { quorateText } from "../base/errors/instructions.ts";
+import type { Backup, UnknownKey } from "../data/backup/backup.ts";
+import type { VaultProblem } from "../data/backup/failure.ts";
+import type { Manifest, Proof } from "../data/backup/manifest.ts";
+import { isOfConnection } from "../data/backup/owner.ts";
+import type { BackupRow } from "../data/backup/rows.ts";
+import type { PassedOver } from "../data/backup/source.ts";
+import type { BackupState } from "../data/backup/state.ts";
+import { elapsed } from "./duration.ts";
+import type { TextLayout } from "./error-text.ts";
+import { size } from "./size.ts";
+import { titledTable } from "./table.ts";
+import { fitted, hanging } from "./wrap.ts";
+import type { Invocation } from "../base/errors/advised-command.ts";
 
 /** 40s, 12m, 5h or 3d; "?" for a time that is unknown or in the future. */
 export function shortSpan(milliseconds = NaN): string {

@@ -1,9 +1,9 @@
 /** Certificates as a table with one line each, and remarks below. */
-import { count } from "../base/errors/count.js";
-import type { CertificateRow, Certificates } from "../jobs/certs/certificate-rows.js";
-import type { TextLayout } from "./error-text.js";
-import { titledTable } from "./table.js";
-import { fitted } from "./wrap.js";
+import { count } from "../base/errors/count.ts";
+import type { CertificateRow, Certificates } from "../jobs/certs/certificate-rows.ts";
+import type { TextLayout } from "./error-text.ts";
+import { titledTable } from "./table.ts";
+import { fitted } from "./wrap.ts";
 
 /** An expiry in fewer days than this is highlighted. */
 const soon = 30;

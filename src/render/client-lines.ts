@@ -1,9 +1,9 @@
 /** What `quorate status` says about the listed and the exported clients. */
-import type { ClientsStatus } from "../engine/plan/clients/client-problems.js";
-import { problemLines, type TextLayout } from "./error-text.js";
-import { wrap, hanging } from "./wrap.js";
-import { padded, widthOf } from "./width.js";
-import type { ClientHost } from "../engine/plan/clients/client-host.js";
+import type { ClientsStatus } from "../engine/plan/clients/client-problems.ts";
+import { problemLines, type TextLayout } from "./error-text.ts";
+import { wrap, hanging } from "./wrap.ts";
+import { padded, widthOf } from "./width.ts";
+import type { ClientHost } from "../engine/plan/clients/client-host.ts";
 
 export function clientLines(clients: ClientsStatus | undefined, layout: TextLayout): string[] {
   if (clients === undefined) return [];

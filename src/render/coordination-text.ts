@@ -1,12 +1,12 @@
 /** What a restore or a recovery does about leaders, locks and leases, as text. */
-import { count } from "../base/errors/count.js";
-import { adviceWord } from "../base/errors/advice.js";
-import type { Coordination, StaleKey } from "../data/coordination/coordination.js";
-import type { Definition } from "../data/coordination/definitions.js";
-import type { SkippedKey } from "../data/coordination/live-writes.js";
-import { bytesField, keyText } from "../data/keys/key-text.js";
-import { hanging } from "./wrap.js";
-import { advisedCommand, type Invocation } from "../base/errors/advised-command.js";
+import { count } from "../base/errors/count.ts";
+import { adviceWord } from "../base/errors/advice.ts";
+import type { Coordination, StaleKey } from "../data/coordination/coordination.ts";
+import type { Definition } from "../data/coordination/definitions.ts";
+import type { SkippedKey } from "../data/coordination/live-writes.ts";
+import { bytesField, keyText } from "../data/keys/key-text.ts";
+import { hanging } from "./wrap.ts";
+import { advisedCommand, type Invocation } from "../base/errors/advised-command.ts";
 
 const mostNamed = 20;
 

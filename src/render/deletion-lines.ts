@@ -1,8 +1,8 @@
 /** The deletions that a restore has found, and where the values of the chosen ones come from. */
-import { count } from "../base/errors/count.js";
-import type { Deletion, OpenKey } from "../data/undo/deletion-report.js";
-import type { TextLayout } from "./error-text.js";
-import { hanging, wrap } from "./wrap.js";
+import { count } from "../base/errors/count.ts";
+import type { Deletion, OpenKey } from "../data/undo/deletion-report.ts";
+import type { TextLayout } from "./error-text.ts";
+import { hanging, wrap } from "./wrap.ts";
 
 export interface DeletionsFound {
   readonly deletions: readonly Deletion[];

@@ -1,8 +1,8 @@
 /** A diagnosis as JSON. Numbers of 64 bits are decimal texts, and what is unknown is left out. */
-import type { Diagnosed } from "../engine/recovery/diagnosis.js";
-import { commitOf } from "../engine/copies/rank.js";
-import type { SetAside } from "../engine/copies/set-aside.js";
-import type { Survivor } from "../engine/recovery/survivor.js";
+import type { Diagnosed } from "../engine/recovery/diagnosis.ts";
+import { commitOf } from "../engine/copies/rank.ts";
+import type { SetAside } from "../engine/copies/set-aside.ts";
+import type { Survivor } from "../engine/recovery/survivor.ts";
 
 type Column =
   | "member"

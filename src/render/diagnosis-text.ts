@@ -1,18 +1,18 @@
 /** The survey of the survivors, the choice, and what it loses, as text. */
-import { count } from "../base/errors/count.js";
-import { quorateText } from "../base/errors/instructions.js";
-import { mendingNotes } from "../data/salvage/mending.js";
-import type { Diagnosed, Diagnosis, Choice } from "../engine/recovery/diagnosis.js";
-import type { Continuation } from "../engine/copies/continuation.js";
-import { describeDamage } from "../engine/copies/copy.js";
-import { coordinationLines, unlistedLeases } from "./coordination-text.js";
-import { survivorJson } from "./diagnosis-json.js";
-import type { TextLayout } from "./error-text.js";
-import { recoveredUsersTexts } from "./restored-users-text.js";
-import { entryLines, setAsideLines } from "./set-aside-text.js";
-import { table } from "./table.js";
-import { hanging, wrap } from "./wrap.js";
-import type { Invocation } from "../base/errors/advised-command.js";
+import { count } from "../base/errors/count.ts";
+import { quorateText } from "../base/errors/instructions.ts";
+import { mendingNotes } from "../data/salvage/mending.ts";
+import type { Diagnosed, Diagnosis, Choice } from "../engine/recovery/diagnosis.ts";
+import type { Continuation } from "../engine/copies/continuation.ts";
+import { describeDamage } from "../engine/copies/copy.ts";
+import { coordinationLines, unlistedLeases } from "./coordination-text.ts";
+import { survivorJson } from "./diagnosis-json.ts";
+import type { TextLayout } from "./error-text.ts";
+import { recoveredUsersTexts } from "./restored-users-text.ts";
+import { entryLines, setAsideLines } from "./set-aside-text.ts";
+import { table } from "./table.ts";
+import { hanging, wrap } from "./wrap.ts";
+import type { Invocation } from "../base/errors/advised-command.ts";
 
 const heading = ["MEMBER", "READ", "TERM", "LAST", "COMMIT", "APPLIED", "REVISION", "HASH"];
 

@@ -1,8 +1,8 @@
 /** Diffs for people: coloured, within the width, and each change only once. */
-import { changedWords } from "./diff.js";
-import type { TextLayout } from "./error-text.js";
-import { widthOf } from "./width.js";
-import { cut, hanging, wrapKeepingSpaces } from "./wrap.js";
+import { changedWords } from "./diff.ts";
+import type { TextLayout } from "./error-text.ts";
+import { widthOf } from "./width.ts";
+import { cut, hanging, wrapKeepingSpaces } from "./wrap.ts";
 
 /** Begins the later parts of a long line. */
 const continued = "… ";

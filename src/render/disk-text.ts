@@ -1,10 +1,10 @@
 /** The members' disks in `status`: a cell of the table, a remark, and a clause for the headline. */
-import { namesText } from "../base/errors/advice.js";
-import { freeText } from "../engine/observe/disk-room.js";
-import type { MemberDisk } from "../engine/observe/member-disk.js";
-import type { TextLayout } from "./error-text.js";
-import { size } from "./size.js";
-import type { StatusRow } from "./status-rows.js";
+import { namesText } from "../base/errors/advice.ts";
+import { freeText } from "../engine/observe/disk-room.ts";
+import type { MemberDisk } from "../engine/observe/member-disk.ts";
+import type { TextLayout } from "./error-text.ts";
+import { size } from "./size.ts";
+import type { StatusRow } from "./status-rows.ts";
 
 type Row = Pick<StatusRow, "member" | "disks">;
 

@@ -1,14 +1,14 @@
 /** The answer of doctor for people: the cause before its symptoms, on one screen. */
-import { openingOf } from "../base/errors/instructions.js";
-import type { Diagnosis } from "../engine/diagnosis/diagnosis.js";
-import type { Finding } from "../engine/diagnosis/finding.js";
-import type { ClusterEvidence } from "../engine/diagnosis/evidence/cluster-evidence.js";
-import type { SampleLength } from "../engine/diagnosis/sample-length.js";
-import { platformNamed } from "../platforms/every-platform.js";
-import type { TextLayout } from "./error-text.js";
-import { notSeenClauses } from "./not-seen-text.js";
-import { widthOf } from "./width.js";
-import { cut, hanging } from "./wrap.js";
+import { openingOf } from "../base/errors/instructions.ts";
+import type { Diagnosis } from "../engine/diagnosis/diagnosis.ts";
+import type { Finding } from "../engine/diagnosis/finding.ts";
+import type { ClusterEvidence } from "../engine/diagnosis/evidence/cluster-evidence.ts";
+import type { SampleLength } from "../engine/diagnosis/sample-length.ts";
+import { platformNamed } from "../platforms/every-platform.ts";
+import type { TextLayout } from "./error-text.ts";
+import { notSeenClauses } from "./not-seen-text.ts";
+import { widthOf } from "./width.ts";
+import { cut, hanging } from "./wrap.ts";
 
 /** How much of each part is printed. */
 interface Room {

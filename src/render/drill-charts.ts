@@ -1,6 +1,6 @@
 /** The charts of a drill, for its HTML report and for the page of `serve`. */
-import type { DrillMark, DrillTimeline } from "../adapters/records/drill-report.js";
-import type { ChartMark, DrillCharts, TimeAxis } from "./chart-data.js";
+import type { DrillMark, DrillTimeline } from "../adapters/records/drill-report.ts";
+import type { ChartMark, DrillCharts, TimeAxis } from "./chart-data.ts";
 
 /** A fault looks like an alert, and its repair like a run. */
 export const markLooks: Readonly<Record<DrillMark["kind"], ChartMark["kind"]>> = {

@@ -1,11 +1,11 @@
 /** Reports of drills, for people. */
-import type { DrillPromise, DrillReport, LeftOutDrill } from "../adapters/records/drill-report.js";
-import { allDrills, drillName } from "../cluster-file/drill.js";
-import { electionMsOf } from "../jobs/drill/report.js";
-import { elapsed } from "./duration.js";
-import type { TextLayout } from "./error-text.js";
-import { titledTable } from "./table.js";
-import { fitted, hanging } from "./wrap.js";
+import type { DrillPromise, DrillReport, LeftOutDrill } from "../adapters/records/drill-report.ts";
+import { allDrills, drillName } from "../cluster-file/drill.ts";
+import { electionMsOf } from "../jobs/drill/report.ts";
+import { elapsed } from "./duration.ts";
+import type { TextLayout } from "./error-text.ts";
+import { titledTable } from "./table.ts";
+import { fitted, hanging } from "./wrap.ts";
 
 const stall = (milliseconds: number | undefined): string => (milliseconds === undefined ? "-" : elapsed(milliseconds));
 

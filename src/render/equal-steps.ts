@@ -1,5 +1,5 @@
 /** Finds the members of a stage whose steps read the same. Pure. */
-import { kindOf, type Step } from "../engine/steps/kinds.js";
+import { kindOf, type Step } from "../engine/steps/kinds.ts";
 
 /** The steps of each of some members, in their order. */
 export type EqualSteps = ReadonlyMap<string, readonly Step[]>;

@@ -7,16 +7,16 @@
  *     cluster  2 of 3 voters run, 2 needed, 0 to spare
  *     next     correct the cause and run `quorate plan`
  */
-import { catalogue } from "../base/errors/catalogue.js";
-import { messageText, QuorateError, QuorateErrors, type ErrorCode } from "../base/errors/errors.js";
-import { worstLines } from "../engine/diagnosis/evidence/log/etcd-log.js";
-import type { Plan, Problem } from "../engine/plan/plan.js";
-import type { Failure } from "../engine/apply/events.js";
-import { joinedProblems } from "./joined-problems.js";
-import type { Style } from "./style.js";
-import { spreadLines } from "./table.js";
-import { hanging } from "./wrap.js";
-import { quorateText } from "../base/errors/instructions.js";
+import { catalogue } from "../base/errors/catalogue.ts";
+import { messageText, QuorateError, QuorateErrors, type ErrorCode } from "../base/errors/errors.ts";
+import { worstLines } from "../engine/diagnosis/evidence/log/etcd-log.ts";
+import type { Plan, Problem } from "../engine/plan/plan.ts";
+import type { Failure } from "../engine/apply/events.ts";
+import { joinedProblems } from "./joined-problems.ts";
+import type { Style } from "./style.ts";
+import { spreadLines } from "./table.ts";
+import { hanging } from "./wrap.ts";
+import { quorateText } from "../base/errors/instructions.ts";
 
 export interface TextLayout {
   readonly style: Style;

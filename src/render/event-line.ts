@@ -1,6 +1,6 @@
 /** An event as one line of text, for logs and runs without a terminal; undefined for events such as progress. */
-import type { RunEvent } from "../engine/apply/events.js";
-import { elapsed } from "./duration.js";
+import type { RunEvent } from "../engine/apply/events.ts";
+import { elapsed } from "./duration.ts";
 
 /** @param titleOf returns the title of a step, which only the event of its start contains */
 export function eventLine(event: RunEvent, titleOf: (step: string) => string | undefined): string | undefined {

@@ -1,10 +1,10 @@
 /** The fields of an object that have changed, below the line of its key. */
-import { isList, isObject, stringifyJson, type Json } from "../data/kubernetes/json.js";
-import type { FieldChange, ObjectChanges } from "../data/kubernetes/object-changes.js";
-import { unifiedDiff } from "./diff.js";
-import type { TextLayout } from "./error-text.js";
-import { escapeActing } from "./printable.js";
-import { hanging, wrapAnywhere } from "./wrap.js";
+import { isList, isObject, stringifyJson, type Json } from "../data/kubernetes/json.ts";
+import type { FieldChange, ObjectChanges } from "../data/kubernetes/object-changes.ts";
+import { unifiedDiff } from "./diff.ts";
+import type { TextLayout } from "./error-text.ts";
+import { escapeActing } from "./printable.ts";
+import { hanging, wrapAnywhere } from "./wrap.ts";
 
 const indent = "    ";
 

@@ -1,10 +1,10 @@
 /** The data folders that a restore has written, as text and as JSON. */
-import { lineOf } from "../base/versions/versions.js";
-import type { RestoredFolders } from "../jobs/restore/to-dir/restored-folders.js";
-import { coordinationLines } from "./coordination-text.js";
-import type { TextLayout } from "./error-text.js";
-import { titledTable } from "./table.js";
-import { fitted } from "./wrap.js";
+import { lineOf } from "../base/versions/versions.ts";
+import type { RestoredFolders } from "../jobs/restore/to-dir/restored-folders.ts";
+import { coordinationLines } from "./coordination-text.ts";
+import type { TextLayout } from "./error-text.ts";
+import { titledTable } from "./table.ts";
+import { fitted } from "./wrap.ts";
 
 export function foldersLines(restored: RestoredFolders, layout: TextLayout): string[] {
   const { source, revision, bumpedTo, clusterId, clusterVersion, v2Keys } = restored;

@@ -1,9 +1,9 @@
 /** A comparison of hashes, as lines and as data. */
-import { quorateText } from "../base/errors/instructions.js";
-import type { HashComparison } from "../engine/observe/hashes.js";
-import { table } from "./table.js";
-import { wrap } from "./wrap.js";
-import type { Invocation } from "../base/errors/advised-command.js";
+import { quorateText } from "../base/errors/instructions.ts";
+import type { HashComparison } from "../engine/observe/hashes.ts";
+import { table } from "./table.ts";
+import { wrap } from "./wrap.ts";
+import type { Invocation } from "../base/errors/advised-command.ts";
 
 export function hashLines(
   compared: HashComparison,

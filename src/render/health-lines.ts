@@ -1,9 +1,9 @@
 /** Health in the words of etcdctl (etcdctl/ctlv3/command/printer_simple.go, 3.5 and newer), with a summary. */
-import type { ConnectionHealth } from "../engine/observe/endpoint-health.js";
-import type { MemberHealth } from "../engine/observe/health.js";
-import { goDuration } from "./duration.js";
-import { widthOf } from "./width.js";
-import { hanging } from "./wrap.js";
+import type { ConnectionHealth } from "../engine/observe/endpoint-health.ts";
+import type { MemberHealth } from "../engine/observe/health.ts";
+import { goDuration } from "./duration.ts";
+import { widthOf } from "./width.ts";
+import { hanging } from "./wrap.ts";
 
 export function healthLine({ url, healthy, tookMilliseconds, error }: MemberHealth): string {
   if (healthy) return `${url} is healthy: successfully committed proposal: took = ${goDuration(tookMilliseconds)}`;

@@ -1,9 +1,9 @@
 /** The history of one key. */
-import type { HistoryEntry } from "../data/keys/history-entry.js";
-import type { ObjectChanges } from "../data/kubernetes/object-changes.js";
-import type { TextLayout } from "./error-text.js";
-import { changesJson, fieldLines } from "./field-lines.js";
-import { size } from "./size.js";
+import type { HistoryEntry } from "../data/keys/history-entry.ts";
+import type { ObjectChanges } from "../data/kubernetes/object-changes.ts";
+import type { TextLayout } from "./error-text.ts";
+import { changesJson, fieldLines } from "./field-lines.ts";
+import { size } from "./size.ts";
 
 function changeOf(entry: HistoryEntry): string {
   if (entry.type !== "change") return entry.type;

@@ -1,7 +1,7 @@
 /** The certificates of a cluster that others built, and their renewal. Paths are never shortened. */
-import { advisedCommand, type Invocation } from "../base/errors/advised-command.js";
-import { count } from "../base/errors/count.js";
-import { namesText, adviceWord } from "../base/errors/advice.js";
+import { advisedCommand, type Invocation } from "../base/errors/advised-command.ts";
+import { count } from "../base/errors/count.ts";
+import { namesText, adviceWord } from "../base/errors/advice.ts";
 import type {
   CertificateState,
   ClientRestart,
@@ -10,9 +10,9 @@ import type {
   HostCertificates,
   RenewalEvent,
   RenewalPlan,
-} from "../jobs/certs/on-hosts/report.js";
-import type { TextLayout } from "./error-text.js";
-import { fitted } from "./wrap.js";
+} from "../jobs/certs/on-hosts/report.ts";
+import type { TextLayout } from "./error-text.ts";
+import { fitted } from "./wrap.ts";
 
 const stateTexts: Readonly<Record<CertificateState, string>> = {
   valid: "",

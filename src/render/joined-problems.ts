@@ -1,5 +1,5 @@
 /** A problem that several members have is printed once. */
-import type { Problem } from "../engine/plan/plan.js";
+import type { Problem } from "../engine/plan/plan.ts";
 
 type Part = "message" | "expected" | "found" | "next";
 

@@ -1,9 +1,9 @@
 /** Keys and their differences, one line each. Columns have fixed widths, so that lines can be printed as they come. */
-import type { KeyDifference, KeyState } from "../data/keys/differences.js";
-import { leaseText } from "../data/keys/key-set.js";
-import { bytesField, keyText } from "../data/keys/key-text.js";
-import { size } from "./size.js";
-import type { Style } from "./style.js";
+import type { KeyDifference, KeyState } from "../data/keys/differences.ts";
+import { leaseText } from "../data/keys/key-set.ts";
+import { bytesField, keyText } from "../data/keys/key-text.ts";
+import { size } from "./size.ts";
+import type { Style } from "./style.ts";
 
 const row = (bytes: string, created: string, modified: string, version: string, lease: string, key: string): string =>
   `${bytes.padStart(8)} ${created.padStart(10)} ${modified.padStart(10)} ${version.padStart(7)}  ${lease.padEnd(16)}  ${key}`;

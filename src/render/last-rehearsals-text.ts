@@ -1,9 +1,9 @@
 /** The last rehearsals in short, below the table of backups. */
-import type { LastRehearsals, Rehearsal } from "../adapters/records/rehearsal.js";
-import { failureText, obstacleText } from "../engine/diagnosis/advice/rehearsals.js";
-import { shortSpan, signedLines } from "./backup-text.js";
-import type { TextLayout } from "./error-text.js";
-import { titleOf } from "./rehearsal-text.js";
+import type { LastRehearsals, Rehearsal } from "../adapters/records/rehearsal.ts";
+import { failureText, obstacleText } from "../engine/diagnosis/advice/rehearsals.ts";
+import { shortSpan, signedLines } from "./backup-text.ts";
+import type { TextLayout } from "./error-text.ts";
+import { titleOf } from "./rehearsal-text.ts";
 
 /** Nothing when there is none. @param now milliseconds since the epoch */
 export function lastRehearsalLines(

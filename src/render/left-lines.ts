@@ -1,6 +1,6 @@
 /** The end of a repair that has failed: how each member is left. */
-import type { MemberState } from "../jobs/run/member-states.js";
-import { fitted, hanging } from "./wrap.js";
+import type { MemberState } from "../jobs/run/member-states.ts";
+import { fitted, hanging } from "./wrap.ts";
 
 const processes: Readonly<Record<MemberState["process"], string>> = {
   serving: "serves",

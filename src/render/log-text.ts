@@ -1,12 +1,12 @@
 /** Journals of runs, one line per run or one run in full. */
-import type { AccessEntry } from "../adapters/records/shared/shared-records.js";
-import { count } from "../base/errors/count.js";
-import type { RunEvent } from "../engine/apply/events.js";
-import { elapsed } from "./duration.js";
-import { eventLines } from "./event-line.js";
-import type { TextLayout } from "./error-text.js";
-import { titledTable } from "./table.js";
-import { hanging } from "./wrap.js";
+import type { AccessEntry } from "../adapters/records/shared/shared-records.ts";
+import { count } from "../base/errors/count.ts";
+import type { RunEvent } from "../engine/apply/events.ts";
+import { elapsed } from "./duration.ts";
+import { eventLines } from "./event-line.ts";
+import type { TextLayout } from "./error-text.ts";
+import { titledTable } from "./table.ts";
+import { hanging } from "./wrap.ts";
 
 /** One run as `quorate log` lists it. */
 export interface RunSummary {

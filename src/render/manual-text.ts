@@ -1,6 +1,6 @@
 /** A section of the reference, for a terminal. */
 import { posix } from "node:path";
-import { hanging } from "./wrap.js";
+import { hanging } from "./wrap.ts";
 
 const link = /\[([^\]]+)\]\(([^)#]*)[^)]*\)/g;
 const bullet = "* ";

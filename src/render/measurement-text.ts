@@ -1,10 +1,10 @@
 /** The answer of `doctor --measure`. */
-import type { DiskMeasurement, Measurement, RoundTripMeasurement } from "../jobs/doctor/measure/measurement.js";
-import { diffLines } from "./diff-text.js";
-import { unifiedDiff } from "./diff.js";
-import type { TextLayout } from "./error-text.js";
-import { titledTable } from "./table.js";
-import { hanging, wrap } from "./wrap.js";
+import type { DiskMeasurement, Measurement, RoundTripMeasurement } from "../jobs/doctor/measure/measurement.ts";
+import { diffLines } from "./diff-text.ts";
+import { unifiedDiff } from "./diff.ts";
+import type { TextLayout } from "./error-text.ts";
+import { titledTable } from "./table.ts";
+import { hanging, wrap } from "./wrap.ts";
 
 /** The same, with the lines of a unified diff in place of the file's texts. */
 export const measurementJson = ({

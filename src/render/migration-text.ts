@@ -1,6 +1,6 @@
 /** The plan of a migration, and its end. */
-import type { MigrateResult, MigrationPlan } from "../jobs/migrate/report.js";
-import { fitted, hanging } from "./wrap.js";
+import type { MigrateResult, MigrationPlan } from "../jobs/migrate/report.ts";
+import { fitted, hanging } from "./wrap.ts";
 
 /** @param isApplied false when only manifests are written */
 export function migrationPlanLines(plan: MigrationPlan, isApplied: boolean, width: number): string[] {

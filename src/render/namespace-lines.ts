@@ -1,11 +1,11 @@
 /** What the restore of a namespace does about each object. */
-import { count } from "../base/errors/count.js";
-import { keyText } from "../data/keys/key-text.js";
-import type { NamespaceReport, RestoredObject } from "../data/kubernetes/restore/restored-object.js";
-import type { TextLayout } from "./error-text.js";
-import { objectKeyJson } from "./object-lines.js";
-import { widthOf } from "./width.js";
-import { hanging, wrap } from "./wrap.js";
+import { count } from "../base/errors/count.ts";
+import { keyText } from "../data/keys/key-text.ts";
+import type { NamespaceReport, RestoredObject } from "../data/kubernetes/restore/restored-object.ts";
+import type { TextLayout } from "./error-text.ts";
+import { objectKeyJson } from "./object-lines.ts";
+import { widthOf } from "./width.ts";
+import { hanging, wrap } from "./wrap.ts";
 
 /** Objects that exist are only counted, unless there is more to say. */
 export function namespaceLines({ objects, allocations, keepsUids }: NamespaceReport, layout: TextLayout): string[] {

@@ -1,7 +1,7 @@
 /** What doctor has not read, in as few clauses as possible. */
-import { namesText } from "../base/errors/advice.js";
-import type { Diagnosis } from "../engine/diagnosis/diagnosis.js";
-import type { ClusterEvidence, SourceReport } from "../engine/diagnosis/evidence/cluster-evidence.js";
+import { namesText } from "../base/errors/advice.ts";
+import type { Diagnosis } from "../engine/diagnosis/diagnosis.ts";
+import type { ClusterEvidence, SourceReport } from "../engine/diagnosis/evidence/cluster-evidence.ts";
 
 const nouns: Readonly<Record<SourceReport["kind"], string>> = {
   api: "status",

@@ -1,10 +1,10 @@
 /** Kubernetes' objects in listings. */
-import type { KeyState } from "../data/keys/differences.js";
-import { keyText } from "../data/keys/key-text.js";
-import type { StoredForm } from "../data/kubernetes/decode/stored-form.js";
-import type { ObjectKey } from "../data/kubernetes/object-key.js";
-import { size } from "./size.js";
-import type { Style } from "./style.js";
+import type { KeyState } from "../data/keys/differences.ts";
+import { keyText } from "../data/keys/key-text.ts";
+import type { StoredForm } from "../data/kubernetes/decode/stored-form.ts";
+import type { ObjectKey } from "../data/kubernetes/object-key.ts";
+import { size } from "./size.ts";
+import type { Style } from "./style.ts";
 
 export interface KindTotal {
   readonly objects: number;

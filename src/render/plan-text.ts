@@ -1,19 +1,19 @@
 /** A plan as text, by stage and member, with the diffs of files and the risk of each step. */
-import { count } from "../base/errors/count.js";
-import { quorateText } from "../base/errors/instructions.js";
-import { observedQuorum, formatQuorum } from "../engine/observe/quorum.js";
-import { goals } from "../engine/plan/goals/goals.js";
-import { isEmpty, isOverride, refused, type Plan, type Stage } from "../engine/plan/plan.js";
-import { kindOf, isClientStep, type Step } from "../engine/steps/kinds.js";
-import type { Risk, TextEdit } from "../engine/steps/step.js";
-import { unifiedDiff } from "./diff.js";
-import { memberDiffs, type MemberDiffs } from "./diff-text.js";
-import { equalSteps, forAnyMember, type EqualSteps } from "./equal-steps.js";
-import { problemBlocks, type TextLayout } from "./error-text.js";
-import { settingLines } from "./setting-lines.js";
-import { spreadLines } from "./table.js";
-import { hanging, wrap } from "./wrap.js";
-import { withHiddenVariables } from "../engine/observe/secret-variables.js";
+import { count } from "../base/errors/count.ts";
+import { quorateText } from "../base/errors/instructions.ts";
+import { observedQuorum, formatQuorum } from "../engine/observe/quorum.ts";
+import { goals } from "../engine/plan/goals/goals.ts";
+import { isEmpty, isOverride, refused, type Plan, type Stage } from "../engine/plan/plan.ts";
+import { kindOf, isClientStep, type Step } from "../engine/steps/kinds.ts";
+import type { Risk, TextEdit } from "../engine/steps/step.ts";
+import { unifiedDiff } from "./diff.ts";
+import { memberDiffs, type MemberDiffs } from "./diff-text.ts";
+import { equalSteps, forAnyMember, type EqualSteps } from "./equal-steps.ts";
+import { problemBlocks, type TextLayout } from "./error-text.ts";
+import { settingLines } from "./setting-lines.ts";
+import { spreadLines } from "./table.ts";
+import { hanging, wrap } from "./wrap.ts";
+import { withHiddenVariables } from "../engine/observe/secret-variables.ts";
 
 export interface PlanLayout extends TextLayout {
   /** Where the version comes from, in words. */

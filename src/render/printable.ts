@@ -2,7 +2,7 @@
  * Make text safe for a terminal. Names, log lines, diffs and errors contain text of hosts, files and clusters. Control
  * characters in it could change what the operator reads, fill the clipboard or run a command.
  */
-import { codeStart } from "./style.js";
+import { codeStart } from "./style.ts";
 
 /** Make all control characters visible, except line feeds, tabs and quorate's own colour codes. */
 export const printable = (text: string): string => text.split(codeStart).map(visible).join("\u001b");

@@ -1,11 +1,11 @@
 /** The live view of a run: its state as a fold of events, and its lines. Both are pure. */
-import { stepId, type Failure, type RunEvent } from "../engine/apply/events.js";
-import { elapsed } from "./duration.js";
-import type { TextLayout } from "./error-text.js";
-import { size } from "./size.js";
-import { spread } from "./table.js";
-import { padded, widthOf } from "./width.js";
-import { cut } from "./wrap.js";
+import { stepId, type Failure, type RunEvent } from "../engine/apply/events.ts";
+import { elapsed } from "./duration.ts";
+import type { TextLayout } from "./error-text.ts";
+import { size } from "./size.ts";
+import { spread } from "./table.ts";
+import { padded, widthOf } from "./width.ts";
+import { cut } from "./wrap.ts";
 
 export interface Progress {
   readonly stages: readonly { readonly title: string; readonly members: readonly string[] }[];

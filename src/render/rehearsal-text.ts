@@ -1,10 +1,10 @@
 /** What a rehearsal has found. */
-import type { Problem } from "../engine/plan/plan.js";
-import { count } from "../base/errors/count.js";
-import type { Rehearsal } from "../adapters/records/rehearsal.js";
-import { problemLines, type TextLayout } from "./error-text.js";
-import { joinedProblems } from "./joined-problems.js";
-import { fitted, hanging } from "./wrap.js";
+import type { Problem } from "../engine/plan/plan.ts";
+import { count } from "../base/errors/count.ts";
+import type { Rehearsal } from "../adapters/records/rehearsal.ts";
+import { problemLines, type TextLayout } from "./error-text.ts";
+import { joinedProblems } from "./joined-problems.ts";
+import { fitted, hanging } from "./wrap.ts";
 
 export function titleOf({ repair, subject, cluster }: Rehearsal): string {
   if (repair === "rebuild") return `rebuild of ${subject ?? `a member of ${cluster}`}`;

@@ -1,14 +1,14 @@
 /** What `doctor --fix` does about a diagnosis, or why it does not. */
-import { namesText } from "../base/errors/advice.js";
-import { hasRepairs, invocationIn } from "../engine/diagnosis/evidence/access.js";
-import type { ClusterEvidence } from "../engine/diagnosis/evidence/cluster-evidence.js";
-import type { NoRepair, Repair } from "../engine/diagnosis/repair.js";
-import { platformOf, siteOf } from "../engine/diagnosis/site-of.js";
-import type { IdleHealing } from "../engine/diagnosis/advice/idle-healing.js";
-import { hasTwoVoters } from "../platforms/site.js";
-import type { TextLayout } from "./error-text.js";
-import { fitted, hanging } from "./wrap.js";
-import { quorateText } from "../base/errors/instructions.js";
+import { namesText } from "../base/errors/advice.ts";
+import { hasRepairs, invocationIn } from "../engine/diagnosis/evidence/access.ts";
+import type { ClusterEvidence } from "../engine/diagnosis/evidence/cluster-evidence.ts";
+import type { NoRepair, Repair } from "../engine/diagnosis/repair.ts";
+import { platformOf, siteOf } from "../engine/diagnosis/site-of.ts";
+import type { IdleHealing } from "../engine/diagnosis/advice/idle-healing.ts";
+import { hasTwoVoters } from "../platforms/site.ts";
+import type { TextLayout } from "./error-text.ts";
+import { fitted, hanging } from "./wrap.ts";
+import { quorateText } from "../base/errors/instructions.ts";
 
 /** A clause that follows "can". */
 function actionText(repair: Repair): string {

@@ -1,16 +1,16 @@
 /** What a restore is about to do, and what it has done. */
-import { count } from "../base/errors/count.js";
-import { describeLoss } from "../engine/copies/reverting.js";
-import type { Spec } from "../cluster-file/spec.js";
-import type { RestoreRecord } from "../engine/observe/restore-record.js";
-import type { AuthOutcome, PreparedRestore } from "../engine/plan/restoration.js";
-import { platformOfCluster } from "../platforms/of-cluster.js";
-import { commandForOld, coordinationLines, type KeysAccess } from "./coordination-text.js";
-import { elapsed } from "./duration.js";
-import { restoredUsersTexts } from "./restored-users-text.js";
-import { size } from "./size.js";
-import { fitted, hanging } from "./wrap.js";
-import { isLocalCluster } from "../cluster-file/local-cluster.js";
+import { count } from "../base/errors/count.ts";
+import { describeLoss } from "../engine/copies/reverting.ts";
+import type { Spec } from "../cluster-file/spec.ts";
+import type { RestoreRecord } from "../engine/observe/restore-record.ts";
+import type { AuthOutcome, PreparedRestore } from "../engine/plan/restoration.ts";
+import { platformOfCluster } from "../platforms/of-cluster.ts";
+import { commandForOld, coordinationLines, type KeysAccess } from "./coordination-text.ts";
+import { elapsed } from "./duration.ts";
+import { restoredUsersTexts } from "./restored-users-text.ts";
+import { size } from "./size.ts";
+import { fitted, hanging } from "./wrap.ts";
+import { isLocalCluster } from "../cluster-file/local-cluster.ts";
 
 /** The assumed speed of this machine's network, in bytes per millisecond: 1 Gbit/s. */
 const uploadSpeed = 110_000;

@@ -1,8 +1,8 @@
 /** How the users and roles of a repaired cluster differ from those of its old data. */
-import type { UserDifference } from "../data/salvage/user-differences.js";
-import type { RestoredUsers } from "../engine/plan/restoration.js";
-import type { Diagnosis } from "../engine/recovery/diagnosis.js";
-import { printable } from "./printable.js";
+import type { UserDifference } from "../data/salvage/user-differences.ts";
+import type { RestoredUsers } from "../engine/plan/restoration.ts";
+import type { Diagnosis } from "../engine/recovery/diagnosis.ts";
+import { printable } from "./printable.ts";
 
 type Texts = Readonly<Record<UserDifference["change"], string>>;
 

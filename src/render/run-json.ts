@@ -1,7 +1,7 @@
 /** A plan and the events of a run, as `--json` prints them: what each step does. */
-import type { RunEvent } from "../engine/apply/events.js";
-import type { Plan } from "../engine/plan/plan.js";
-import { kindOf, type Step } from "../engine/steps/kinds.js";
+import type { RunEvent } from "../engine/apply/events.ts";
+import type { Plan } from "../engine/plan/plan.ts";
+import { kindOf, type Step } from "../engine/steps/kinds.ts";
 
 export const planJson = ({ before: _before, after: _after, stages, ...plan }: Plan): object => ({
   ...plan,

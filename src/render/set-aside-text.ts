@@ -1,7 +1,7 @@
 /** What is only in the data that a repair moves aside, as text. */
-import type { LoggedRequest } from "../adapters/etcd/wal/requests.js";
-import type { SetAside } from "../engine/copies/set-aside.js";
-import { hanging } from "./wrap.js";
+import type { LoggedRequest } from "../adapters/etcd/wal/requests.ts";
+import type { SetAside } from "../engine/copies/set-aside.ts";
+import { hanging } from "./wrap.ts";
 
 const mostShown = 20;
 

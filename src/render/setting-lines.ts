@@ -1,10 +1,10 @@
 /** The settings that a plan changes, once for all members that have the same old and new value. */
-import { settingKind } from "../cluster-file/flags/kinds.js";
-import { hidden } from "../engine/observe/overrides.js";
-import type { SettingChange, SettingChanges } from "../engine/plan/plan.js";
-import type { TextLayout } from "./error-text.js";
-import { size } from "./size.js";
-import { hanging } from "./wrap.js";
+import { settingKind } from "../cluster-file/flags/kinds.ts";
+import { hidden } from "../engine/observe/overrides.ts";
+import type { SettingChange, SettingChanges } from "../engine/plan/plan.ts";
+import type { TextLayout } from "./error-text.ts";
+import { size } from "./size.ts";
+import { hanging } from "./wrap.ts";
 
 const indent = " ".repeat(5);
 

@@ -1,2 +1,2 @@
 /** The text of sizes, in the one module outside of its folder that the page may import. */
-export { share, size } from "../base/files/size-text.js";
+export { share, size } from "../base/files/size-text.ts";

@@ -1,7 +1,7 @@
 /** The status of the cluster as values, from an observation. */
-import { alarmsOf } from "../engine/diagnosis/advice/of-members.js";
-import { isFragmented, quotaOf } from "../engine/observe/database.js";
-import { readListing } from "../engine/observe/member-list.js";
+import { alarmsOf } from "../engine/diagnosis/advice/of-members.ts";
+import { isFragmented, quotaOf } from "../engine/observe/database.ts";
+import { readListing } from "../engine/observe/member-list.ts";
 import {
   apiServerOf,
   servingUrl,
@@ -11,13 +11,13 @@ import {
   highest,
   leadsNow,
   lagOf,
-} from "../engine/observe/observation.js";
-import type { MemberStatus } from "../adapters/etcd/cluster.js";
-import type { ApiServerFact } from "../adapters/host/node.js";
-import type { CrlCheck } from "../adapters/pki/authority.js";
-import { specBehind, type Connection, type MemberEndpoint } from "../cluster-file/connection.js";
-import { unseenText } from "../engine/diagnosis/verdict/members.js";
-import type { DisksByMember, MemberDisk } from "../engine/observe/member-disk.js";
+} from "../engine/observe/observation.ts";
+import type { MemberStatus } from "../adapters/etcd/cluster.ts";
+import type { ApiServerFact } from "../adapters/host/node.ts";
+import type { CrlCheck } from "../adapters/pki/authority.ts";
+import { specBehind, type Connection, type MemberEndpoint } from "../cluster-file/connection.ts";
+import { unseenText } from "../engine/diagnosis/verdict/members.ts";
+import type { DisksByMember, MemberDisk } from "../engine/observe/member-disk.ts";
 
 type OwnStatus = "memberId" | "version" | "dbSize" | "dbSizeInUse" | "revision" | "raftTerm" | "raftIndex";
 

@@ -1,15 +1,15 @@
 /** The status as a table with one line per member, and remarks below. */
-import { count } from "../base/errors/count.js";
-import { quorateText } from "../base/errors/instructions.js";
-import type { Connection } from "../cluster-file/connection.js";
-import { elapsed, until } from "./duration.js";
-import type { TextLayout } from "./error-text.js";
-import { share, size } from "./size.js";
-import type { StatusRow, UnexpectedRow } from "./status-rows.js";
-import { titledTable } from "./table.js";
-import { fitted } from "./wrap.js";
-import type { Invocation } from "../base/errors/advised-command.js";
-import { diskRemarks, freeDiskCell } from "./disk-text.js";
+import { count } from "../base/errors/count.ts";
+import { quorateText } from "../base/errors/instructions.ts";
+import type { Connection } from "../cluster-file/connection.ts";
+import { elapsed, until } from "./duration.ts";
+import type { TextLayout } from "./error-text.ts";
+import { share, size } from "./size.ts";
+import type { StatusRow, UnexpectedRow } from "./status-rows.ts";
+import { titledTable } from "./table.ts";
+import { fitted } from "./wrap.ts";
+import type { Invocation } from "../base/errors/advised-command.ts";
+import { diskRemarks, freeDiskCell } from "./disk-text.ts";
 
 const paint = {
   leader: "green",

@@ -1,6 +1,6 @@
 /** Decides which columns of a table stand beside each other, and how wide each is. */
-import { withoutStyle } from "./style.js";
-import { widthOf } from "./width.js";
+import { withoutStyle } from "./style.ts";
+import { widthOf } from "./width.ts";
 
 export const gap = "  ";
 

@@ -1,8 +1,8 @@
 /** A table of text: columns as wide as their widest cell, two spaces between, nothing trailing. */
-import { arrangeColumns, gap, type Column } from "./table-columns.js";
-import type { TextLayout } from "./error-text.js";
-import { padded, widthOf } from "./width.js";
-import { hanging, wrap } from "./wrap.js";
+import { arrangeColumns, gap, type Column } from "./table-columns.ts";
+import type { TextLayout } from "./error-text.ts";
+import { padded, widthOf } from "./width.ts";
+import { hanging, wrap } from "./wrap.ts";
 
 type Row = readonly string[];
 

@@ -1,10 +1,10 @@
 /** The merged timeline of the members' logs, with a heading for each day. */
-import { count } from "../base/errors/count.js";
-import type { Timeline, TimelineEntry } from "../engine/diagnosis/evidence/timeline.js";
-import { elapsed } from "./duration.js";
-import type { TextLayout } from "./error-text.js";
-import { padded, widthOf } from "./width.js";
-import { hanging, wrap } from "./wrap.js";
+import { count } from "../base/errors/count.ts";
+import type { Timeline, TimelineEntry } from "../engine/diagnosis/evidence/timeline.ts";
+import { elapsed } from "./duration.ts";
+import type { TextLayout } from "./error-text.ts";
+import { padded, widthOf } from "./width.ts";
+import { hanging, wrap } from "./wrap.ts";
 
 const widestMembers = 24;
 

@@ -1,9 +1,9 @@
 /** The answer of `upgrade --check`. */
-import { count } from "../base/errors/count.js";
-import { openingOf } from "../base/errors/instructions.js";
-import type { CheckedMember, UpgradeCheck, UpgradeFinding } from "../engine/upgrade/check.js";
-import type { TextLayout } from "./error-text.js";
-import { hanging } from "./wrap.js";
+import { count } from "../base/errors/count.ts";
+import { openingOf } from "../base/errors/instructions.ts";
+import type { CheckedMember, UpgradeCheck, UpgradeFinding } from "../engine/upgrade/check.ts";
+import type { TextLayout } from "./error-text.ts";
+import { hanging } from "./wrap.ts";
 
 const trialTexts: Readonly<Record<CheckedMember["trial"], string>> = {
   started: "preflight check passed",

@@ -1,9 +1,9 @@
 /** The result of `du`, as text and as JSON. */
-import { bytesField, keyText } from "../data/keys/key-text.js";
-import type { Amounts, NamedAmounts, Usage } from "../data/keys/usage/usage.js";
-import type { TextLayout } from "./error-text.js";
-import { size } from "./size.js";
-import { wrap } from "./wrap.js";
+import { bytesField, keyText } from "../data/keys/key-text.ts";
+import type { Amounts, NamedAmounts, Usage } from "../data/keys/usage/usage.ts";
+import type { TextLayout } from "./error-text.ts";
+import { size } from "./size.ts";
+import { wrap } from "./wrap.ts";
 
 type Row = readonly [amounts: Amounts, name: string];
 

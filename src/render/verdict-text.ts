@@ -1,9 +1,9 @@
 /** A verdict for people: the state, its causes with their evidence, and the next step. */
-import { quorateText } from "../base/errors/instructions.js";
-import type { ClusterVerdict, UnfinishedRun } from "../engine/observe/verdict.js";
-import type { TextLayout } from "./error-text.js";
-import { hanging } from "./wrap.js";
-import type { Invocation } from "../base/errors/advised-command.js";
+import { quorateText } from "../base/errors/instructions.ts";
+import type { ClusterVerdict, UnfinishedRun } from "../engine/observe/verdict.ts";
+import type { TextLayout } from "./error-text.ts";
+import { hanging } from "./wrap.ts";
+import type { Invocation } from "../base/errors/advised-command.ts";
 
 const looks = {
   healthy: { sign: "✓", colour: "green" },

@@ -1,7 +1,7 @@
 /** The width of text on a terminal, in columns. A Japanese character takes two, and a colour code none. */
 import stringWidth from "string-width";
-import { printable } from "./printable.js";
-import { withoutStyle } from "./style.js";
+import { printable } from "./printable.ts";
+import { withoutStyle } from "./style.ts";
 
 export const widthOf = (text: string): number => stringWidth(printable(withoutStyle(text)).replaceAll("\t", " "));
 

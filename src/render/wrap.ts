@@ -1,8 +1,8 @@
 /** Breaks text into lines of a width in columns. What an operator copies, such as a command or a path, stays whole. */
 import wrapAnsi, { type Options } from "wrap-ansi";
-import { printable } from "./printable.js";
-import { codeStart } from "./style.js";
-import { widthOf } from "./width.js";
+import { printable } from "./printable.ts";
+import { codeStart } from "./style.ts";
+import { widthOf } from "./width.ts";
 
 /** No text is squeezed into fewer columns by what stands before it. */
 const leastRoom = 20;

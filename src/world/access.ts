@@ -6,4 +6,4 @@ export {
   withBoundCallbacks,
   withCallersAccess,
   withoutAccess,
-} from "../adapters/host/access.js";
+} from "../adapters/host/access.ts";

@@ -1,9 +1,9 @@
 /** Who does the present work, for locks, journals and the records of who got access. */
 import { AsyncLocalStorage } from "node:async_hooks";
 import { hostname } from "node:os";
-import { ownPerson } from "../adapters/pki/person.js";
-import { userName } from "../base/files/user-name.js";
-import { specBehind, type Connection } from "../cluster-file/connection.js";
+import { ownPerson } from "../adapters/pki/person.ts";
+import { userName } from "../base/files/user-name.ts";
+import { specBehind, type Connection } from "../cluster-file/connection.ts";
 
 export interface Actor {
   readonly operator: string;

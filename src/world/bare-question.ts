@@ -1,7 +1,7 @@
 /** The least that a member's host can be asked. Pure. */
-import type { HostQuestion } from "../adapters/host/host.js";
-import type { MachinePlace } from "../cluster-file/place.js";
-import type { MemberSpec, ServiceSpec } from "../cluster-file/spec.js";
+import type { HostQuestion } from "../adapters/host/host.ts";
+import type { MachinePlace } from "../cluster-file/place.ts";
+import type { MemberSpec, ServiceSpec } from "../cluster-file/spec.ts";
 
 export const bareQuestion = (
   { unit, paths }: MemberSpec,

@@ -1,15 +1,15 @@
 /** The ID of the cluster behind a connection, also while it is down. */
 import { hostname } from "node:os";
-import { asEtcdError, EtcdError, type Cluster } from "../adapters/etcd/cluster.js";
-import { openPredecessors } from "../adapters/records/predecessors.js";
-import { openSeenClusters } from "../adapters/records/seen-clusters.js";
-import { byHand, quorate } from "../base/errors/advice.js";
-import { QuorateError } from "../base/errors/errors.js";
-import { isAnyAddress, isLoopback } from "../cluster-file/address.js";
-import { addressIn } from "../cluster-file/any-address.js";
-import type { Connection } from "../cluster-file/connection.js";
-import type { Predecessor } from "../cluster-file/predecessor.js";
-import { adviceFor } from "../platforms/of-cluster.js";
+import { asEtcdError, EtcdError, type Cluster } from "../adapters/etcd/cluster.ts";
+import { openPredecessors } from "../adapters/records/predecessors.ts";
+import { openSeenClusters } from "../adapters/records/seen-clusters.ts";
+import { byHand, quorate } from "../base/errors/advice.ts";
+import { QuorateError } from "../base/errors/errors.ts";
+import { isAnyAddress, isLoopback } from "../cluster-file/address.ts";
+import { addressIn } from "../cluster-file/any-address.ts";
+import type { Connection } from "../cluster-file/connection.ts";
+import type { Predecessor } from "../cluster-file/predecessor.ts";
+import { adviceFor } from "../platforms/of-cluster.ts";
 
 const defaultTimeoutMs = 5_000;
 

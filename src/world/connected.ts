@@ -1,7 +1,7 @@
-import type { Spec } from "../cluster-file/spec.js";
-import { clusterIdOf } from "./cluster-id.js";
-import { sealerOf } from "./open-sealer.js";
-import type { ConnectedWorld, World } from "./world.js";
+import type { Spec } from "../cluster-file/spec.ts";
+import { clusterIdOf } from "./cluster-id.ts";
+import { sealerOf } from "./open-sealer.ts";
+import type { ConnectedWorld, World } from "./world.ts";
 
 /** A whole world, for jobs that need only a connection. */
 export const connectedWorld = (spec: Spec, world: World): ConnectedWorld => ({

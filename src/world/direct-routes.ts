@@ -1,15 +1,15 @@
 /** Where sshd forwards nothing, a member that was found over SSH is dialled at its host's own address. */
 import { lookup } from "node:dns/promises";
 import { networkInterfaces } from "node:os";
-import { ifEtcdFails, type Through } from "../adapters/etcd/cluster.js";
-import { openCluster, type ClusterOptions } from "../adapters/etcd/grpc-cluster.js";
-import { isProhibited, prohibitionError, untilCounted } from "../adapters/host/ssh/prohibition.js";
-import type { Port, Tunnel } from "../adapters/host/ssh/tunnel.js";
-import { QuorateError } from "../base/errors/errors.js";
-import { isLoopback } from "../cluster-file/address.js";
-import { addressIn, isAnyAddress } from "../cluster-file/any-address.js";
-import type { MachineMember, Machines } from "../cluster-file/machines.js";
-import { isOther, whoAnswers } from "./strangers.js";
+import { ifEtcdFails, type Through } from "../adapters/etcd/cluster.ts";
+import { openCluster, type ClusterOptions } from "../adapters/etcd/grpc-cluster.ts";
+import { isProhibited, prohibitionError, untilCounted } from "../adapters/host/ssh/prohibition.ts";
+import type { Port, Tunnel } from "../adapters/host/ssh/tunnel.ts";
+import { QuorateError } from "../base/errors/errors.ts";
+import { isLoopback } from "../cluster-file/address.ts";
+import { addressIn, isAnyAddress } from "../cluster-file/any-address.ts";
+import type { MachineMember, Machines } from "../cluster-file/machines.ts";
+import { isOther, whoAnswers } from "./strangers.ts";
 
 type Routed = ClusterOptions & { readonly through: Through };
 

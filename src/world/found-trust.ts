@@ -1,9 +1,9 @@
 /** The login of members that were found, with their own certificates. */
-import type { ClusterOptions } from "../adapters/etcd/grpc-cluster.js";
-import type { Login } from "../cluster-file/login.js";
-import type { FoundTrust } from "../cluster-file/workload.js";
-import { clusterOptionsOf, openLoginFiles } from "./login-files.js";
-import type { ClientPem, ClientTrust } from "./world.js";
+import type { ClusterOptions } from "../adapters/etcd/grpc-cluster.ts";
+import type { Login } from "../cluster-file/login.ts";
+import type { FoundTrust } from "../cluster-file/workload.ts";
+import { clusterOptionsOf, openLoginFiles } from "./login-files.ts";
+import type { ClientPem, ClientTrust } from "./world.ts";
 
 export interface FoundLogin {
   readonly options: ClusterOptions;

@@ -1,11 +1,11 @@
 /** The login of a connection without a cluster file. Its files are read at each use, so renewed ones take effect. */
-import type { ClusterOptions } from "../adapters/etcd/grpc-cluster.js";
-import { certificatesIn } from "../adapters/pki/pem.js";
-import { plainKey, readKeyFile, readTlsFile } from "../adapters/pki/key-file.js";
-import { certificatesOnly } from "../adapters/pki/supplied-pem.js";
-import { QuorateError } from "../base/errors/errors.js";
-import type { Login } from "../cluster-file/login.js";
-import type { ClientPem, ClientTrust } from "./world.js";
+import type { ClusterOptions } from "../adapters/etcd/grpc-cluster.ts";
+import { certificatesIn } from "../adapters/pki/pem.ts";
+import { plainKey, readKeyFile, readTlsFile } from "../adapters/pki/key-file.ts";
+import { certificatesOnly } from "../adapters/pki/supplied-pem.ts";
+import { QuorateError } from "../base/errors/errors.ts";
+import type { Login } from "../cluster-file/login.ts";
+import type { ClientPem, ClientTrust } from "./world.ts";
 
 /** Its methods throw QuorateError E_TLS_FILE, E_PEM, E_KEY_ENCRYPTED, E_KEY_MISMATCH. */
 export function openLoginFiles(login: Login | undefined): ClientTrust {

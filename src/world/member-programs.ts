@@ -3,16 +3,16 @@ import { createWriteStream } from "node:fs";
 import { mkdir } from "node:fs/promises";
 import { join, posix } from "node:path";
 import { pipeline } from "node:stream/promises";
-import type { Host } from "../adapters/host/host.js";
-import { filesIn, streamFile } from "../adapters/host/stream-file.js";
-import type { Secret } from "../adapters/pki/secret.js";
-import type { MemberPrograms } from "../adapters/release/for-proof.js";
-import { programsIn, type EtcdPrograms } from "../adapters/release/on-path.js";
-import { workFolder, type WorkFolder } from "../base/files/work-folder.js";
-import type { Connection } from "../cluster-file/connection.js";
-import type { UnitContainer } from "../cluster-file/place.js";
-import type { HostSpec } from "../cluster-file/spec.js";
-import { openBareHost } from "./open-hosts.js";
+import type { Host } from "../adapters/host/host.ts";
+import { filesIn, streamFile } from "../adapters/host/stream-file.ts";
+import type { Secret } from "../adapters/pki/secret.ts";
+import type { MemberPrograms } from "../adapters/release/for-proof.ts";
+import { programsIn, type EtcdPrograms } from "../adapters/release/on-path.ts";
+import { workFolder, type WorkFolder } from "../base/files/work-folder.ts";
+import type { Connection } from "../cluster-file/connection.ts";
+import type { UnitContainer } from "../cluster-file/place.ts";
+import type { HostSpec } from "../cluster-file/spec.ts";
+import { openBareHost } from "./open-hosts.ts";
 
 type Source = { readonly machine: HostSpec } & (
   | { readonly directory: string }

@@ -1,9 +1,9 @@
 /** Reads kubeadm's client certificate from the nodes. */
-import type { Host } from "../adapters/host/host.js";
-import type { NodeLogin } from "../adapters/pki/node-login.js";
-import { QuorateError } from "../base/errors/errors.js";
-import { nodeCertificates } from "../platforms/kubeadm/certificate-files.js";
-import type { MemberSpec, Spec } from "../cluster-file/spec.js";
+import type { Host } from "../adapters/host/host.ts";
+import type { NodeLogin } from "../adapters/pki/node-login.ts";
+import { QuorateError } from "../base/errors/errors.ts";
+import { nodeCertificates } from "../platforms/kubeadm/certificate-files.ts";
+import type { MemberSpec, Spec } from "../cluster-file/spec.ts";
 
 /** See `ReadNodeLogins`. @param open its hosts are closed again */
 export async function readNodeLogins(spec: Spec, open: (member: MemberSpec) => Promise<Host>): Promise<NodeLogin[]> {

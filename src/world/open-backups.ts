@@ -1,15 +1,15 @@
 /** Opens the backup locations that belong to a target. */
-import type { Bucket } from "../adapters/vault/vault.js";
-import { chosenRelease } from "../cluster-file/connection-backup.js";
-import { specBehind, type Connection } from "../cluster-file/connection.js";
-import type { Spec } from "../cluster-file/spec.js";
-import type { S3VaultSpec } from "../cluster-file/vault-url.js";
-import { followingStore } from "../data/backup/following-store.js";
-import type { Connected, ServesHistory, Store, StoreOptions } from "../data/backup/store.js";
-import { clusterIdOf, predecessorsOf } from "./cluster-id.js";
-import { releaseForTrials, scratchEtcdFrom } from "./open-scratch-etcd.js";
-import { clock } from "./real-clock.js";
-import type { BackupWorld, World } from "./world.js";
+import type { Bucket } from "../adapters/vault/vault.ts";
+import { chosenRelease } from "../cluster-file/connection-backup.ts";
+import { specBehind, type Connection } from "../cluster-file/connection.ts";
+import type { Spec } from "../cluster-file/spec.ts";
+import type { S3VaultSpec } from "../cluster-file/vault-url.ts";
+import { followingStore } from "../data/backup/following-store.ts";
+import type { Connected, ServesHistory, Store, StoreOptions } from "../data/backup/store.ts";
+import { clusterIdOf, predecessorsOf } from "./cluster-id.ts";
+import { releaseForTrials, scratchEtcdFrom } from "./open-scratch-etcd.ts";
+import { clock } from "./real-clock.ts";
+import type { BackupWorld, World } from "./world.ts";
 
 /**
  * Open only the vaults: those of `options.from`, or else those of the spec. Nothing is connected or created yet.
@@ -23,7 +23,7 @@ export function openBackups(
   const spec = cluster && specBehind(cluster);
   let store: Promise<Store> | undefined;
   async function openStore(): Promise<Store> {
-    const { storeOf, workloadStoreOf } = await import("../data/backup/open-store.js");
+    const { storeOf, workloadStoreOf } = await import("../data/backup/open-store.ts");
     if (cluster?.workload === undefined) return storeOf(options, spec);
     return workloadStoreOf(options, cluster, cluster.workload, servingAt(cluster, api));
   }
@@ -37,7 +37,7 @@ export function openBackups(
 
 function servingAt({ members }: Connection, api: World["cluster"] | undefined): ServesHistory {
   return async (backup) => {
-    const { servesHistoryOf } = await import("../data/backup/live-lineage.js");
+    const { servesHistoryOf } = await import("../data/backup/live-lineage.ts");
     return servesHistoryOf(
       backup,
       members.flatMap(({ client }) => api?.member(client.url) ?? []),
@@ -54,7 +54,7 @@ export function openBackupsOfEndpoints(
 ): BackupWorld & Pick<World, "close"> {
   let store: Promise<Store> | undefined;
   async function storeFor(connected: Connected): Promise<Store> {
-    const { connectionStoreOf, forCluster } = await import("../data/backup/open-store.js");
+    const { connectionStoreOf, forCluster } = await import("../data/backup/open-store.ts");
     const predecessors = await predecessorsOf(connection, connected.clusterId, options.env ?? process.env);
     store ??= connectionStoreOf(options, connection);
     return forCluster(await store, options, connection, { ...connected, predecessors }, servingAt(connection, api));
@@ -86,8 +86,8 @@ export function backupsForRepair(
   );
   let chosen: Promise<Store> | undefined;
   async function choose(): Promise<Store> {
-    const { connectionStoreOf } = await import("../data/backup/open-store.js");
-    const { storeWithNewest } = await import("../data/backup/place-store.js");
+    const { connectionStoreOf } = await import("../data/backup/open-store.ts");
+    const { storeWithNewest } = await import("../data/backup/place-store.ts");
     const ofPlace = await connectionStoreOf({ env, ...backup }, { ...spec, records: spec.stateDir });
     return storeWithNewest(ofPlace, await shared.backups());
   }
@@ -100,7 +100,7 @@ export const openBeside = async (
   url: string,
   cwd: string,
 ): Promise<{ store: Store; targets: Store["vaults"] }> =>
-  (await import("../data/backup/open-store.js")).withVault(store, url, cwd);
+  (await import("../data/backup/open-store.ts")).withVault(store, url, cwd);
 
 export const openSnapshotBucket = async (spec: S3VaultSpec): Promise<Bucket> =>
-  (await import("../data/backup/open-store.js")).bucketOf(spec);
+  (await import("../data/backup/open-store.ts")).bucketOf(spec);

@@ -1,12 +1,12 @@
 /** Opens the hosts of the clients that the cluster file lists. */
-import type { Host } from "../adapters/host/host.js";
-import type { Authority } from "../adapters/pki/authority.js";
-import type { AuthorityOptions } from "../adapters/pki/ca.js";
-import { openClientIssuer } from "../adapters/pki/listed-certificates.js";
-import type { Spec } from "../cluster-file/spec.js";
-import { openBareHost } from "./open-hosts.js";
-import type { PlaceOptions } from "./open-place.js";
-import type { ListedClients, World } from "./world.js";
+import type { Host } from "../adapters/host/host.ts";
+import type { Authority } from "../adapters/pki/authority.ts";
+import type { AuthorityOptions } from "../adapters/pki/ca.ts";
+import { openClientIssuer } from "../adapters/pki/listed-certificates.ts";
+import type { Spec } from "../cluster-file/spec.ts";
+import { openBareHost } from "./open-hosts.ts";
+import type { PlaceOptions } from "./open-place.ts";
+import type { ListedClients, World } from "./world.ts";
 
 export function openListedClients(
   spec: Spec,

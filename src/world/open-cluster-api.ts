@@ -1,28 +1,28 @@
 /** Opens the API of the members that a spec names, with the tunnels and the certificates that it needs. */
-import { withOrWithoutTls } from "../adapters/etcd/with-or-without-tls.js";
-import { withReportedQuota } from "../adapters/etcd/reported-quota.js";
-import { openCluster } from "../adapters/etcd/grpc-cluster.js";
-import { fencedOrOpen } from "../adapters/etcd/fenced-or-open.js";
-import { openFenceTunnels } from "../adapters/host/ssh/fence-tunnels.js";
-import { openTunnels } from "../adapters/host/ssh/tunnel.js";
-import type { Host } from "../adapters/host/host.js";
-import type { AuthorityOptions } from "../adapters/pki/ca.js";
-import type { Authority } from "../adapters/pki/authority.js";
-import { openAuthority } from "../adapters/pki/open-authority.js";
-import { withFormer } from "../cluster-file/former-members.js";
-import { plainListeners } from "../cluster-file/plaintext.js";
-import { everyone, type MemberSpec, type Spec } from "../cluster-file/spec.js";
-import { wasFound } from "../cluster-file/target.js";
-import { platformKeeps, platformOfCluster } from "../platforms/of-cluster.js";
-import { readNodeLogins } from "./node-logins.js";
-import { clock } from "./real-clock.js";
-import { openEndpoints, transportTimeouts } from "./open-endpoints.js";
-import { openPeerRoutes } from "./open-peer-routes.js";
-import type { World } from "./world.js";
-import { milliseconds } from "../base/time/monotonic.js";
-import { mayRefuseProbe } from "../adapters/pki/names.js";
-import { peerDialler } from "../adapters/pki/peer-dialler.js";
-import type { OpenOptions } from "./open-options.js";
+import { withOrWithoutTls } from "../adapters/etcd/with-or-without-tls.ts";
+import { withReportedQuota } from "../adapters/etcd/reported-quota.ts";
+import { openCluster } from "../adapters/etcd/grpc-cluster.ts";
+import { fencedOrOpen } from "../adapters/etcd/fenced-or-open.ts";
+import { openFenceTunnels } from "../adapters/host/ssh/fence-tunnels.ts";
+import { openTunnels } from "../adapters/host/ssh/tunnel.ts";
+import type { Host } from "../adapters/host/host.ts";
+import type { AuthorityOptions } from "../adapters/pki/ca.ts";
+import type { Authority } from "../adapters/pki/authority.ts";
+import { openAuthority } from "../adapters/pki/open-authority.ts";
+import { withFormer } from "../cluster-file/former-members.ts";
+import { plainListeners } from "../cluster-file/plaintext.ts";
+import { everyone, type MemberSpec, type Spec } from "../cluster-file/spec.ts";
+import { wasFound } from "../cluster-file/target.ts";
+import { platformKeeps, platformOfCluster } from "../platforms/of-cluster.ts";
+import { readNodeLogins } from "./node-logins.ts";
+import { clock } from "./real-clock.ts";
+import { openEndpoints, transportTimeouts } from "./open-endpoints.ts";
+import { openPeerRoutes } from "./open-peer-routes.ts";
+import type { World } from "./world.ts";
+import { milliseconds } from "../base/time/monotonic.ts";
+import { mayRefuseProbe } from "../adapters/pki/names.ts";
+import { peerDialler } from "../adapters/pki/peer-dialler.ts";
+import type { OpenOptions } from "./open-options.ts";
 
 /** Milliseconds to wait for the SSH tunnels before the first request. The requests themselves have shorter timeouts. */
 const tunnelTimeoutMs = 8_000;
@@ -98,8 +98,8 @@ export async function clusterApi(
 
 async function openKubeadmAuthority(spec: Spec, options: OpenOptions): Promise<Authority> {
   const [{ kubeadmAuthority }, { refreshNodeLogin }] = await Promise.all([
-    import("../adapters/pki/kubeadm-authority.js"),
-    import("../adapters/pki/node-login.js"),
+    import("../adapters/pki/kubeadm-authority.ts"),
+    import("../adapters/pki/node-login.ts"),
   ]);
   const read = (): ReturnType<typeof readNodeLogins> => readNodeLogins(spec, nodeOpener(options));
   if (options.rereadLogin === true) await refreshNodeLogin(spec, read, clock.now(), true);
@@ -109,4 +109,4 @@ async function openKubeadmAuthority(spec: Spec, options: OpenOptions): Promise<A
 const nodeOpener =
   ({ sudoPassword }: OpenOptions) =>
   async ({ name, host }: MemberSpec): Promise<Host> =>
-    (await import("./open-hosts.js")).openBareHost(name, host, sudoPassword);
+    (await import("./open-hosts.ts")).openBareHost(name, host, sudoPassword);

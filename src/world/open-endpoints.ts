@@ -1,13 +1,13 @@
 /** Opens the members' API at endpoints that a user has named, without a cluster file. */
-import { openCluster } from "../adapters/etcd/grpc-cluster.js";
-import type { Timeouts } from "../adapters/etcd/transport/session.js";
-import type { Clock } from "../base/time/clock.js";
-import type { Connection } from "../cluster-file/connection.js";
-import { metricsUrlAt } from "../cluster-file/metrics-urls.js";
-import { clusterTargetOf } from "../cluster-file/target.js";
-import { platformOfCluster } from "../platforms/of-cluster.js";
-import type { OpenedMachines } from "./open-machines.js";
-import type { ConnectionWorld, World } from "./world.js";
+import { openCluster } from "../adapters/etcd/grpc-cluster.ts";
+import type { Timeouts } from "../adapters/etcd/transport/session.ts";
+import type { Clock } from "../base/time/clock.ts";
+import type { Connection } from "../cluster-file/connection.ts";
+import { metricsUrlAt } from "../cluster-file/metrics-urls.ts";
+import { clusterTargetOf } from "../cluster-file/target.ts";
+import { platformOfCluster } from "../platforms/of-cluster.ts";
+import type { OpenedMachines } from "./open-machines.ts";
+import type { ConnectionWorld, World } from "./world.ts";
 
 export async function openEndpoints(
   connection: Connection,
@@ -16,14 +16,14 @@ export async function openEndpoints(
   const { login } = connection;
   const target = clusterTargetOf(connection);
   if (target.kind === "workload") {
-    const { openWorkload } = await import("./open-workload.js");
+    const { openWorkload } = await import("./open-workload.ts");
     return withCluster(connection, await openWorkload(target.workload, login), clock);
   }
   if (target.kind === "machines") {
-    const { openMachines } = await import("./open-machines.js");
+    const { openMachines } = await import("./open-machines.ts");
     return withCluster(connection, await openMachines(target.machines, connection), clock);
   }
-  const { clusterOptionsOf, openLoginFiles } = await import("./login-files.js");
+  const { clusterOptionsOf, openLoginFiles } = await import("./login-files.ts");
   const authority = openLoginFiles(login);
   // Later, a file that cannot be used would look like members that do not answer.
   await authority.storedClient();

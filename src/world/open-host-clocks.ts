@@ -1,11 +1,11 @@
 /** Reads the clocks of the members' hosts, unless an observation has just shown them. */
-import type { Host } from "../adapters/host/host.js";
-import type { Skews } from "../base/tls/clock-skew.js";
-import type { HostClocks } from "../adapters/pki/host-clocks.js";
-import { within } from "../base/time/within.js";
-import type { MemberSpec, Spec } from "../cluster-file/spec.js";
-import { bareQuestion } from "./bare-question.js";
-import { clock } from "./real-clock.js";
+import type { Host } from "../adapters/host/host.ts";
+import type { Skews } from "../base/tls/clock-skew.ts";
+import type { HostClocks } from "../adapters/pki/host-clocks.ts";
+import { within } from "../base/time/within.ts";
+import type { MemberSpec, Spec } from "../cluster-file/spec.ts";
+import { bareQuestion } from "./bare-question.ts";
+import { clock } from "./real-clock.ts";
 
 /** Shorter than any skew that matters, so a reading also ends when this machine's clock is set. */
 const freshMs = 5 * 60_000;

@@ -1,11 +1,11 @@
 /** Opens hosts that are in no cluster file. They can be observed and read, and have no member to start or stop. */
-import { readWalIdentity } from "../adapters/etcd/wal-identity.js";
-import type { Host } from "../adapters/host/host.js";
-import { openLocalHost } from "../adapters/host/local-host.js";
-import { openSshHost } from "../adapters/host/ssh/ssh-host.js";
-import type { Secret } from "../adapters/pki/secret.js";
-import { demandLinux, demandLinuxOrMac } from "../base/files/demand-linux.js";
-import type { HostSpec } from "../cluster-file/spec.js";
+import { readWalIdentity } from "../adapters/etcd/wal-identity.ts";
+import type { Host } from "../adapters/host/host.ts";
+import { openLocalHost } from "../adapters/host/local-host.ts";
+import { openSshHost } from "../adapters/host/ssh/ssh-host.ts";
+import type { Secret } from "../adapters/pki/secret.ts";
+import { demandLinux, demandLinuxOrMac } from "../base/files/demand-linux.ts";
+import type { HostSpec } from "../cluster-file/spec.ts";
 
 export interface BareHostOptions {
   readonly connectSeconds?: number | undefined;

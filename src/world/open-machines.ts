@@ -1,15 +1,15 @@
 /** Opens the ways to the ports of members that were found on machines, and their login. */
-import type { Through } from "../adapters/etcd/cluster.js";
-import { openTunnel, type Port, type Tunnel } from "../adapters/host/ssh/tunnel.js";
-import { within } from "../base/time/within.js";
-import type { Connection } from "../cluster-file/connection.js";
-import { addressIn } from "../cluster-file/any-address.js";
-import type { Machines, MemberAddresses } from "../cluster-file/machines.js";
-import type { HostSpec } from "../cluster-file/spec.js";
-import { withDirectRoutes } from "./direct-routes.js";
-import { openFoundLogin, type FoundLogin } from "./found-trust.js";
-import { openMetricsRoutes } from "./open-metrics.js";
-import { openPeerRoutes } from "./open-peer-routes.js";
+import type { Through } from "../adapters/etcd/cluster.ts";
+import { openTunnel, type Port, type Tunnel } from "../adapters/host/ssh/tunnel.ts";
+import { within } from "../base/time/within.ts";
+import type { Connection } from "../cluster-file/connection.ts";
+import { addressIn } from "../cluster-file/any-address.ts";
+import type { Machines, MemberAddresses } from "../cluster-file/machines.ts";
+import type { HostSpec } from "../cluster-file/spec.ts";
+import { withDirectRoutes } from "./direct-routes.ts";
+import { openFoundLogin, type FoundLogin } from "./found-trust.ts";
+import { openMetricsRoutes } from "./open-metrics.ts";
+import { openPeerRoutes } from "./open-peer-routes.ts";
 
 export interface OpenedMachines extends FoundLogin {
   close(): Promise<void>;

@@ -1,9 +1,9 @@
 /** Opens the ways to the metrics of members on machines whose client ports have only gRPC. */
-import type { MetricsRoute } from "../adapters/etcd/grpc-cluster.js";
-import { openTunnel, type Port, type Tunnel } from "../adapters/host/ssh/tunnel.js";
-import { addressIn, isAnyAddress } from "../cluster-file/any-address.js";
-import type { MachineMember, Machines } from "../cluster-file/machines.js";
-import { metricsListenersOf, underHostOf } from "../cluster-file/metrics-urls.js";
+import type { MetricsRoute } from "../adapters/etcd/grpc-cluster.ts";
+import { openTunnel, type Port, type Tunnel } from "../adapters/host/ssh/tunnel.ts";
+import { addressIn, isAnyAddress } from "../cluster-file/any-address.ts";
+import type { MachineMember, Machines } from "../cluster-file/machines.ts";
+import { metricsListenersOf, underHostOf } from "../cluster-file/metrics-urls.ts";
 
 export interface MetricsRoutes {
   readonly routesOf: (clientUrl: string) => MetricsRoute[];

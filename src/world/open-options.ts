@@ -1,6 +1,6 @@
 /** What a caller may choose when it opens the real world. */
-import type { AskPassphrase, Secret } from "../adapters/pki/secret.js";
-import type { StoreOptions } from "../data/backup/store.js";
+import type { AskPassphrase, Secret } from "../adapters/pki/secret.ts";
+import type { StoreOptions } from "../data/backup/store.ts";
 
 export interface OpenOptions {
   /** Connect with the stored client certificate, and never issue one: for a world that stays open beside other runs. */

@@ -1,6 +1,6 @@
 /** Opens the ways from the members' hosts to peer ports. Most commands dial none, so the adapter loads at first use. */
-import type { Through } from "../adapters/etcd/cluster.js";
-import type { PeerHost, PeerRoutes } from "../adapters/host/ssh/peer-routes.js";
+import type { Through } from "../adapters/etcd/cluster.ts";
+import type { PeerHost, PeerRoutes } from "../adapters/host/ssh/peer-routes.ts";
 
 export interface OpenedPeerRoutes {
   readonly through: Through;
@@ -16,7 +16,7 @@ export function openPeerRoutes(members: readonly PeerHost[], fromHere?: Through)
   let routes: Promise<PeerRoutes> | undefined;
   let isClosed = false;
   const load = async (): Promise<PeerRoutes> =>
-    new (await import("../adapters/host/ssh/peer-routes.js")).PeerRoutes(members, fromHere);
+    new (await import("../adapters/host/ssh/peer-routes.ts")).PeerRoutes(members, fromHere);
   return {
     through: async (port) => (isClosed ? fromHere?.(port) : (await (routes ??= load())).through(port)),
     async close() {

@@ -1,14 +1,14 @@
 /** A place as a `Host`, which observes its member, stops and starts it, and reaches its files. */
-import { readWalIdentity } from "../adapters/etcd/wal-identity.js";
-import type { Host } from "../adapters/host/host.js";
-import { openLocalHost } from "../adapters/host/local-host.js";
-import { noPlace } from "../adapters/host/places/none.js";
-import { openSshHost } from "../adapters/host/ssh/ssh-host.js";
-import type { Secret } from "../adapters/pki/secret.js";
-import { invariant } from "../base/errors/errors.js";
-import type { Place } from "../cluster-file/place.js";
-import type { MemberSpec } from "../cluster-file/spec.js";
-import type { Containers } from "./world.js";
+import { readWalIdentity } from "../adapters/etcd/wal-identity.ts";
+import type { Host } from "../adapters/host/host.ts";
+import { openLocalHost } from "../adapters/host/local-host.ts";
+import { noPlace } from "../adapters/host/places/none.ts";
+import { openSshHost } from "../adapters/host/ssh/ssh-host.ts";
+import type { Secret } from "../adapters/pki/secret.ts";
+import { invariant } from "../base/errors/errors.ts";
+import type { Place } from "../cluster-file/place.ts";
+import type { MemberSpec } from "../cluster-file/spec.ts";
+import type { Containers } from "./world.ts";
 
 export interface PlaceOptions {
   readonly containers?: Containers | undefined;

@@ -1,10 +1,10 @@
 /** New TLS connections to the ports of a host that is in no cluster file, from that host itself where sshd allows it. */
 import { get } from "node:https";
 import { text } from "node:stream/consumers";
-import { openTunnel, type Port } from "../adapters/host/ssh/tunnel.js";
-import { servedCertificate, type Dialler, type Served } from "../adapters/pki/served.js";
-import { isLoopback } from "../cluster-file/address.js";
-import type { HostSpec } from "../cluster-file/spec.js";
+import { openTunnel, type Port } from "../adapters/host/ssh/tunnel.ts";
+import { servedCertificate, type Dialler, type Served } from "../adapters/pki/served.ts";
+import { isLoopback } from "../cluster-file/address.ts";
+import type { HostSpec } from "../cluster-file/spec.ts";
 
 export interface Ports {
   served(port: Port, dialler: Dialler): Promise<Served>;

@@ -1,7 +1,7 @@
-import type { Sealer } from "../adapters/records/ledger.js";
-import { isEncrypting } from "../cluster-file/backup-spec.js";
-import type { Connection } from "../cluster-file/connection.js";
-import type { StoreOptions } from "../data/backup/store.js";
+import type { Sealer } from "../adapters/records/ledger.ts";
+import { isEncrypting } from "../cluster-file/backup-spec.ts";
+import type { Connection } from "../cluster-file/connection.ts";
+import type { StoreOptions } from "../data/backup/store.ts";
 
 export interface SealerOptions {
   readonly backup?: StoreOptions | undefined;
@@ -12,9 +12,9 @@ export interface SealerOptions {
 export function sealerOf({ backup }: Pick<Connection, "backup">, options: SealerOptions = {}): Sealer | undefined {
   if (backup === undefined || !isEncrypting(backup)) return undefined;
   return {
-    open: async () => (await import("../data/backup/snapshot-seal.js")).openSeal(backup, options.backup ?? {}),
+    open: async () => (await import("../data/backup/snapshot-seal.ts")).openSeal(backup, options.backup ?? {}),
     openForOthers: async () =>
-      (await import("../data/backup/snapshot-seal.js")).openSealForOthers(backup, options.backup ?? {}),
+      (await import("../data/backup/snapshot-seal.ts")).openSealForOthers(backup, options.backup ?? {}),
     warn: (line) => options.warn?.(line),
   };
 }

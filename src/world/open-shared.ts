@@ -1,12 +1,12 @@
 /** Opens the shared records of a cluster that keeps them. */
-import { successionOf } from "../adapters/pki/open-authority.js";
-import { sharesRecords } from "../cluster-file/local-cluster.js";
-import type { Spec } from "../cluster-file/spec.js";
-import { platformKeeps } from "../platforms/of-cluster.js";
-import { clock } from "./real-clock.js";
-import type { World } from "./world.js";
-import type { SharedSources } from "../adapters/records/shared/open-shared-records.js";
-import type { OpenOptions } from "./open-options.js";
+import { successionOf } from "../adapters/pki/open-authority.ts";
+import { sharesRecords } from "../cluster-file/local-cluster.ts";
+import type { Spec } from "../cluster-file/spec.ts";
+import { platformKeeps } from "../platforms/of-cluster.ts";
+import { clock } from "./real-clock.ts";
+import type { World } from "./world.ts";
+import type { SharedSources } from "../adapters/records/shared/open-shared-records.ts";
+import type { OpenOptions } from "./open-options.ts";
 
 /** @param onChange called when the records may name other members */
 export async function sharedRecordsOf(
@@ -16,7 +16,7 @@ export async function sharedRecordsOf(
   onChange: () => Promise<void>,
 ): Promise<World["shared"]> {
   if (!sharesRecords(spec)) return undefined;
-  const { openSharedRecords } = await import("../adapters/records/shared/open-shared-records.js");
+  const { openSharedRecords } = await import("../adapters/records/shared/open-shared-records.ts");
   const tls = platformKeeps(spec, "certificates") ? undefined : spec.tls;
   return openSharedRecords({
     spec,

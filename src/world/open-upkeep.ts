@@ -2,12 +2,12 @@
  * Adds the journal and the lock in the folder for records to the world of a connection. Without hosts, the lock is a
  * socket for this machine, and a lease for the others.
  */
-import { openLedger } from "../adapters/records/folder-ledger.js";
-import { lockFolder } from "../adapters/records/folder-lock.js";
-import { invariant } from "../base/errors/errors.js";
-import { steadyCluster } from "./steady-cluster.js";
-import type { UpkeepWorld } from "./upkeep-world.js";
-import type { ConnectedWorld } from "./world.js";
+import { openLedger } from "../adapters/records/folder-ledger.ts";
+import { lockFolder } from "../adapters/records/folder-lock.ts";
+import { invariant } from "../base/errors/errors.ts";
+import { steadyCluster } from "./steady-cluster.ts";
+import type { UpkeepWorld } from "./upkeep-world.ts";
+import type { ConnectedWorld } from "./world.ts";
 
 /** For one job. Nothing is written before a plan is applied. */
 export function openUpkeep(world: ConnectedWorld): UpkeepWorld {

@@ -1,25 +1,25 @@
 /** Opens members that run in containers or pods: the ways to their ports, their login, and their volumes. */
-import type { Through } from "../adapters/etcd/cluster.js";
-import type { ClusterOptions } from "../adapters/etcd/grpc-cluster.js";
-import { readWalIdentity } from "../adapters/etcd/wal-identity.js";
-import type { Container } from "../adapters/host/places/container/container.js";
-import { ContainerHost } from "../adapters/host/places/container/container-host.js";
-import { openContainers } from "../adapters/host/places/container/open-containers.js";
-import type { Port } from "../adapters/host/ssh/tunnel.js";
-import { invariant } from "../base/errors/errors.js";
-import { within } from "../base/time/within.js";
-import { addressIn, isAnyAddress } from "../cluster-file/any-address.js";
-import type { Login } from "../cluster-file/login.js";
-import { memberOf } from "../cluster-file/workload-spec.js";
-import type { Workload } from "../cluster-file/workload.js";
-import { openFoundLogin } from "./found-trust.js";
-import { withoutStrangers } from "./strangers.js";
-import type { ClientTrust, Containers } from "./world.js";
-import { metricsListenersOf, underHostOf } from "../cluster-file/metrics-urls.js";
-import { podRouteTo } from "../adapters/host/places/container/listeners.js";
+import type { Through } from "../adapters/etcd/cluster.ts";
+import type { ClusterOptions } from "../adapters/etcd/grpc-cluster.ts";
+import { readWalIdentity } from "../adapters/etcd/wal-identity.ts";
+import type { Container } from "../adapters/host/places/container/container.ts";
+import { ContainerHost } from "../adapters/host/places/container/container-host.ts";
+import { openContainers } from "../adapters/host/places/container/open-containers.ts";
+import type { Port } from "../adapters/host/ssh/tunnel.ts";
+import { invariant } from "../base/errors/errors.ts";
+import { within } from "../base/time/within.ts";
+import { addressIn, isAnyAddress } from "../cluster-file/any-address.ts";
+import type { Login } from "../cluster-file/login.ts";
+import { memberOf } from "../cluster-file/workload-spec.ts";
+import type { Workload } from "../cluster-file/workload.ts";
+import { openFoundLogin } from "./found-trust.ts";
+import { withoutStrangers } from "./strangers.ts";
+import type { ClientTrust, Containers } from "./world.ts";
+import { metricsListenersOf, underHostOf } from "../cluster-file/metrics-urls.ts";
+import { podRouteTo } from "../adapters/host/places/container/listeners.ts";
 
-export { searchEngines } from "../adapters/host/places/container/engine/find.js";
-export { searchPods } from "../adapters/host/places/container/pod/find.js";
+export { searchEngines } from "../adapters/host/places/container/engine/find.ts";
+export { searchPods } from "../adapters/host/places/container/pod/find.ts";
 
 export interface OpenedWorkload {
   readonly options: ClusterOptions & { readonly through: Through };

@@ -1,31 +1,31 @@
 /** The composition root: it and its parts name the real adapters. Modules that load slowly are loaded at first use. */
-import { openLedger } from "../adapters/records/folder-ledger.js";
-import { demandLinuxOrMac, demandProc } from "../base/files/demand-linux.js";
-import { clusterFolder } from "../base/files/user-state-folder.js";
-import { checkFence } from "../adapters/host/ssh/fence-tunnels.js";
-import { dialPort } from "../adapters/host/dial-port.js";
-import type { Host } from "../adapters/host/host.js";
-import { x509 } from "../adapters/pki/library.js";
-import { thisArch } from "../adapters/release/arch.js";
-import { withPlaces } from "../cluster-file/former-members.js";
-import { withReplacements } from "../cluster-file/replacements.js";
-import { specBehind, type Connection } from "../cluster-file/connection.js";
-import { everyPlace, memberNamed, type Spec } from "../cluster-file/spec.js";
-import { machinePlaceOf, placeOf, wasFound } from "../cluster-file/target.js";
-import { chosenRelease } from "../cluster-file/connection-backup.js";
-import { platformKeeps } from "../platforms/of-cluster.js";
-import { clusterIdOf } from "./cluster-id.js";
-import { backupsForRepair, openBackups, openBackupsOfEndpoints } from "./open-backups.js";
-import { sealerOf } from "./open-sealer.js";
-import { clock } from "./real-clock.js";
-import { openEndpoints } from "./open-endpoints.js";
-import { clusterApi, type ClusterApi } from "./open-cluster-api.js";
-import type { OpenOptions } from "./open-options.js";
-import { isInputLogged, sharedRecordsOf } from "./open-shared.js";
-import { openHostClocks } from "./open-host-clocks.js";
-import { releaseForTrials, scratchEtcdFrom } from "./open-scratch-etcd.js";
-import type { ConnectedWorld, ConnectionWorld, World } from "./world.js";
-import { invariant } from "../base/errors/errors.js";
+import { openLedger } from "../adapters/records/folder-ledger.ts";
+import { demandLinuxOrMac, demandProc } from "../base/files/demand-linux.ts";
+import { clusterFolder } from "../base/files/user-state-folder.ts";
+import { checkFence } from "../adapters/host/ssh/fence-tunnels.ts";
+import { dialPort } from "../adapters/host/dial-port.ts";
+import type { Host } from "../adapters/host/host.ts";
+import { x509 } from "../adapters/pki/library.ts";
+import { thisArch } from "../adapters/release/arch.ts";
+import { withPlaces } from "../cluster-file/former-members.ts";
+import { withReplacements } from "../cluster-file/replacements.ts";
+import { specBehind, type Connection } from "../cluster-file/connection.ts";
+import { everyPlace, memberNamed, type Spec } from "../cluster-file/spec.ts";
+import { machinePlaceOf, placeOf, wasFound } from "../cluster-file/target.ts";
+import { chosenRelease } from "../cluster-file/connection-backup.ts";
+import { platformKeeps } from "../platforms/of-cluster.ts";
+import { clusterIdOf } from "./cluster-id.ts";
+import { backupsForRepair, openBackups, openBackupsOfEndpoints } from "./open-backups.ts";
+import { sealerOf } from "./open-sealer.ts";
+import { clock } from "./real-clock.ts";
+import { openEndpoints } from "./open-endpoints.ts";
+import { clusterApi, type ClusterApi } from "./open-cluster-api.ts";
+import type { OpenOptions } from "./open-options.ts";
+import { isInputLogged, sharedRecordsOf } from "./open-shared.ts";
+import { openHostClocks } from "./open-host-clocks.ts";
+import { releaseForTrials, scratchEtcdFrom } from "./open-scratch-etcd.ts";
+import type { ConnectedWorld, ConnectionWorld, World } from "./world.ts";
+import { invariant } from "../base/errors/errors.ts";
 
 /** Milliseconds after which the requests to the hosts have been sent: loading the X.509 library would delay them. */
 const requestsSentAfterMs = 20;
@@ -68,7 +68,7 @@ export async function openConnection(
     : openBackupsOfEndpoints(backup, connection, api.cluster, askId);
   const isFound = spec === undefined && (connection.workload ?? connection.machines) !== undefined;
   const ofMembers = isFound
-    ? (await import("./member-programs.js")).openMemberPrograms(connection, options.sudoPassword)
+    ? (await import("./member-programs.ts")).openMemberPrograms(connection, options.sudoPassword)
     : undefined;
   return {
     ...vaults,
@@ -99,9 +99,9 @@ export async function openWorld(spec: Spec, options: OpenOptions = {}): Promise<
   const partOptions = { ...options, hostClocks, acceptsLoggedInput };
   // Loaded here, so that `openClusterApi` does not wait for these modules.
   const [{ openPlace }, { openRelease }, { openPasswords }, api] = await Promise.all([
-    import("./open-place.js"),
-    import("../adapters/release/open-release.js"),
-    import("../adapters/pki/user-passwords.js"),
+    import("./open-place.ts"),
+    import("../adapters/release/open-release.ts"),
+    import("../adapters/pki/user-passwords.ts"),
     clusterApi(spec, knownMembers, partOptions, options.observing === true ? "storedClient" : "client"),
   ]);
   // Without a client certificate, certificates will be issued soon: load the library while the hosts are observed.
@@ -115,13 +115,13 @@ export async function openWorld(spec: Spec, options: OpenOptions = {}): Promise<
   });
   const vaults = backupsForRepair(spec, options, api.cluster);
   const ofMembers = wasFound(spec)
-    ? (await import("./member-programs.js")).openMemberPrograms(spec, options.sudoPassword)
+    ? (await import("./member-programs.ts")).openMemberPrograms(spec, options.sudoPassword)
     : undefined;
   const clients =
-    spec.clients && (await import("./open-clients.js")).openListedClients(spec, api.authority, partOptions);
+    spec.clients && (await import("./open-clients.ts")).openListedClients(spec, api.authority, partOptions);
   const hosts = new Map<string, Host>();
   async function programsFor(version: string): Promise<string> {
-    const { etcdForProof } = await import("../adapters/release/for-proof.js");
+    const { etcdForProof } = await import("../adapters/release/for-proof.ts");
     // The version of an image may be one that no source has. Its line reads the same files.
     // The release that the hosts get runs only on Linux.
     const { path } =
@@ -131,7 +131,7 @@ export async function openWorld(spec: Spec, options: OpenOptions = {}): Promise<
     return path;
   }
   const salvageOnHost: NonNullable<World["salvageOnHost"]> = async (member, order, workplace, kept) => {
-    const onHost = await import("../data/salvage/salvage-on-host.js");
+    const onHost = await import("../data/salvage/salvage-on-host.ts");
     const programs = (): Promise<string> => programsFor(order.version);
     return onHost.salvageOnHost({ host: world.host(member.name), member, order, workplace, kept, programs });
   };
@@ -151,12 +151,12 @@ export async function openWorld(spec: Spec, options: OpenOptions = {}): Promise<
     ...(clients && { clients }),
     dialPort,
     async salvage(member, order, copyDatabase, kept) {
-      const { salvage } = await import("../data/salvage/salvage.js");
+      const { salvage } = await import("../data/salvage/salvage.ts");
       return salvage(() => programsFor(order.version), world.host(member.name), member, order, { copyDatabase, kept });
     },
     // A work copy is a write to a host.
     ...(options.observing !== true && { salvageOnHost }),
-    withJoiningData: async (...given) => (await import("../data/salvage/joining-data.js")).withJoiningData(...given),
+    withJoiningData: async (...given) => (await import("../data/salvage/joining-data.ts")).withJoiningData(...given),
     release: openRelease(spec.release, process.env, options.notice),
     ledger,
     ...(shared && { shared }),

@@ -1,12 +1,12 @@
 /** The etcd that an upgrade is tried with. */
 import { join } from "node:path";
-import { thisArch } from "../adapters/release/arch.js";
-import { etcdForProof } from "../adapters/release/for-proof.js";
-import { openRelease } from "../adapters/release/open-release.js";
-import { chosenRelease } from "../cluster-file/connection-backup.js";
-import type { Connection } from "../cluster-file/connection.js";
-import type { Spec } from "../cluster-file/spec.js";
-import type { Program } from "../data/backup/throw-away.js";
+import { thisArch } from "../adapters/release/arch.ts";
+import { etcdForProof } from "../adapters/release/for-proof.ts";
+import { openRelease } from "../adapters/release/open-release.ts";
+import { chosenRelease } from "../cluster-file/connection-backup.ts";
+import type { Connection } from "../cluster-file/connection.ts";
+import type { Spec } from "../cluster-file/spec.ts";
+import type { Program } from "../data/backup/throw-away.ts";
 
 /** @param version exact, or a minor version @throws QuorateError E_RELEASE_* */
 export async function programToTry(

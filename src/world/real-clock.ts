@@ -1,6 +1,6 @@
 import { setTimeout as pause } from "node:timers/promises";
-import type { Clock } from "../base/time/clock.js";
-import { milliseconds } from "../base/time/monotonic.js";
+import type { Clock } from "../base/time/clock.ts";
+import { milliseconds } from "../base/time/monotonic.ts";
 
 export const clock: Clock = {
   now: () => Date.now(),

@@ -1,5 +1,5 @@
 /** Keeps what a URL stands for the same during one job, although a port-forward or a balancer may be behind it. */
-import { asEtcdError, EtcdError, type Cluster, type Member, type MemberStatus } from "../adapters/etcd/cluster.js";
+import { asEtcdError, EtcdError, type Cluster, type Member, type MemberStatus } from "../adapters/etcd/cluster.ts";
 
 /** Requests for the status of one member behind a balancer that chooses a member for each request. */
 const mostRequests = 24;

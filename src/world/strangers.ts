@@ -2,10 +2,10 @@
  * A port that should lead into a container may be another etcd's: the engine may be on a machine that nothing names,
  * or that etcd may have taken the port of the host's network. It must not be judged, backed up or changed instead.
  */
-import { ifEtcdFails, type ListedMember, type Through } from "../adapters/etcd/cluster.js";
-import { openCluster, type ClusterOptions } from "../adapters/etcd/grpc-cluster.js";
-import { addressIn } from "../cluster-file/any-address.js";
-import type { WorkloadMember } from "../cluster-file/workload.js";
+import { ifEtcdFails, type ListedMember, type Through } from "../adapters/etcd/cluster.ts";
+import { openCluster, type ClusterOptions } from "../adapters/etcd/grpc-cluster.ts";
+import { addressIn } from "../cluster-file/any-address.ts";
+import type { WorkloadMember } from "../cluster-file/workload.ts";
 
 /** Milliseconds. Whoever takes longer is taken for the member, which is then found not responding. */
 const deadline = 1_000;

@@ -1,9 +1,9 @@
 /** The two worlds in which a plan is applied: with the hosts of a cluster file, or with endpoints alone. */
-import type { LockHolder } from "../adapters/host/host.js";
-import type { Ledger } from "../adapters/records/ledger.js";
-import type { Connection } from "../cluster-file/connection.js";
-import type { Spec } from "../cluster-file/spec.js";
-import type { ConnectionWorld, World } from "./world.js";
+import type { LockHolder } from "../adapters/host/host.ts";
+import type { Ledger } from "../adapters/records/ledger.ts";
+import type { Connection } from "../cluster-file/connection.ts";
+import type { Spec } from "../cluster-file/spec.ts";
+import type { ConnectionWorld, World } from "./world.ts";
 
 /** What plans need whose steps only send requests to etcd. */
 export interface UpkeepWorld

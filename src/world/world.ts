@@ -2,17 +2,17 @@
  * The outside things that quorate works on, as narrow interfaces. Types only: the real adapters live in host/, etcd/,
  * pki/ and release/ and are named in open.ts alone; tests put a fake world in their place.
  */
-import type { ScratchEtcd, Store } from "../data/backup/store.js";
-import type { Cluster, Member, Through, V2Key } from "../adapters/etcd/cluster.js";
-import type { Container, Host, Route } from "../adapters/host/host.js";
-import type { Authority, ClientIdentity } from "../adapters/pki/authority.js";
-import type { ClientIssuer } from "../adapters/pki/client-issuer.js";
-import type { HostClocks } from "../adapters/pki/host-clocks.js";
-import type { OwnProgram, Release } from "../adapters/release/release.js";
-import type { Passwords } from "../adapters/pki/passwords.js";
-import type { Ledger, Sealer } from "../adapters/records/ledger.js";
-import type { SharedRecords } from "../adapters/records/shared/shared-records.js";
-import type { MemberSpec } from "../cluster-file/spec.js";
+import type { ScratchEtcd, Store } from "../data/backup/store.ts";
+import type { Cluster, Member, Through, V2Key } from "../adapters/etcd/cluster.ts";
+import type { Container, Host, Route } from "../adapters/host/host.ts";
+import type { Authority, ClientIdentity } from "../adapters/pki/authority.ts";
+import type { ClientIssuer } from "../adapters/pki/client-issuer.ts";
+import type { HostClocks } from "../adapters/pki/host-clocks.ts";
+import type { OwnProgram, Release } from "../adapters/release/release.ts";
+import type { Passwords } from "../adapters/pki/passwords.ts";
+import type { Ledger, Sealer } from "../adapters/records/ledger.ts";
+import type { SharedRecords } from "../adapters/records/shared/shared-records.ts";
+import type { MemberSpec } from "../cluster-file/spec.ts";
 import type {
   DatabaseCopies,
   Joining,
@@ -20,9 +20,9 @@ import type {
   SalvagedFile,
   SalvageOrder,
   Workplace,
-} from "../data/salvage/order.js";
-import type { Clock } from "../base/time/clock.js";
-import type { ListedClient } from "../cluster-file/clients/listed-client.js";
+} from "../data/salvage/order.ts";
+import type { Clock } from "../base/time/clock.ts";
+import type { ListedClient } from "../cluster-file/clients/listed-client.ts";
 
 /** The part of the world that is needed to read and prove backups. */
 export type BackupWorld = Pick<World, "backups" | "scratchEtcd" | "clock">;

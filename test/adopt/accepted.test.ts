@@ -1,18 +1,18 @@
 /** How the planner treats adopted members: it changes nothing until the cluster file changes. */
 import { beforeAll, describe, expect, test } from "vitest";
-import { acceptance } from "../../src/jobs/adopt/adopt-members.js";
-import type { EtcdStart, HostObservation, ServiceFact } from "../../src/adapters/host/host.js";
-import { acceptedIn, markerText, readMarker, type AdoptedMarker } from "../../src/engine/observe/member-marker.js";
-import { reachableHost } from "../../src/engine/observe/observation.js";
-import { desiredOf } from "../../src/engine/plan/desired.js";
-import { digestOf } from "../../src/base/files/digest.js";
-import { hopsBetween } from "../../src/base/versions/hops.js";
-import { planOf, survey, type Survey } from "../../src/jobs/run/survey/survey.js";
-import { effectOf, kindOf } from "../../src/engine/steps/kinds.js";
-import { sampleSpec } from "../fake/sample-spec.js";
-import type { Spec } from "../../src/cluster-file/spec.js";
-import { arrange, formOnce } from "../properties/arrange.js";
-import { observedForUnits } from "../../src/engine/observe/present-configs.js";
+import { acceptance } from "../../src/jobs/adopt/adopt-members.ts";
+import type { EtcdStart, HostObservation, ServiceFact } from "../../src/adapters/host/host.ts";
+import { acceptedIn, markerText, readMarker, type AdoptedMarker } from "../../src/engine/observe/member-marker.ts";
+import { reachableHost } from "../../src/engine/observe/observation.ts";
+import { desiredOf } from "../../src/engine/plan/desired.ts";
+import { digestOf } from "../../src/base/files/digest.ts";
+import { hopsBetween } from "../../src/base/versions/hops.ts";
+import { planOf, survey, type Survey } from "../../src/jobs/run/survey/survey.ts";
+import { effectOf, kindOf } from "../../src/engine/steps/kinds.ts";
+import { sampleSpec } from "../fake/sample-spec.ts";
+import type { Spec } from "../../src/cluster-file/spec.ts";
+import { arrange, formOnce } from "../properties/arrange.ts";
+import { observedForUnits } from "../../src/engine/observe/present-configs.ts";
 
 const version = "3.5.30";
 const spec = sampleSpec({ version, settings: { "snapshot-count": "5000" } });

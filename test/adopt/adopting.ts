@@ -3,14 +3,14 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { readFileSync } from "node:fs";
-import { adoptionOf } from "../../src/jobs/adopt/adoption.js";
-import type { Adoption } from "../../src/jobs/adopt/report-types.js";
-import { inspectCluster } from "../../src/jobs/adopt/inspect-cluster.js";
-import { readOwnTrust, type TrustFiles } from "../../src/jobs/adopt/own-trust.js";
-import { targetsOf } from "../../src/jobs/connect/discovery/target.js";
-import { opensslCa, opensslLeaf } from "../pki/openssl.js";
-import { foreignWorld, type ForeignHost } from "./foreign-world.js";
-import { addresses, type Certificates } from "./layouts.js";
+import { adoptionOf } from "../../src/jobs/adopt/adoption.ts";
+import type { Adoption } from "../../src/jobs/adopt/report-types.ts";
+import { inspectCluster } from "../../src/jobs/adopt/inspect-cluster.ts";
+import { readOwnTrust, type TrustFiles } from "../../src/jobs/adopt/own-trust.ts";
+import { targetsOf } from "../../src/jobs/connect/discovery/target.ts";
+import { opensslCa, opensslLeaf } from "../pki/openssl.ts";
+import { foreignWorld, type ForeignHost } from "./foreign-world.ts";
+import { addresses, type Certificates } from "./layouts.ts";
 
 export interface AdoptSetup {
   readonly folder: string;

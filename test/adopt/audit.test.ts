@@ -1,8 +1,8 @@
 /** Advice that only `adopt` gives. Other tests check the advice for any cluster. */
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { setUpAdopt, type AdoptSetup, type AdoptOptions } from "./adopting.js";
-import { unitFact, type ForeignHost } from "./foreign-world.js";
-import { debian, kubespray, tutorial } from "./layouts.js";
+import { setUpAdopt, type AdoptSetup, type AdoptOptions } from "./adopting.ts";
+import { unitFact, type ForeignHost } from "./foreign-world.ts";
+import { debian, kubespray, tutorial } from "./layouts.ts";
 
 let setup: AdoptSetup;
 beforeAll(() => {

@@ -1,11 +1,11 @@
 /** What `adopt` reads of clusters that are broken, and of those whose keys it does not get. */
 import { readFileSync } from "node:fs";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import type { Adoption } from "../../src/jobs/adopt/report-types.js";
-import { opensslCa, opensslLeaf } from "../pki/openssl.js";
-import { everyName, setUpAdopt, type AdoptOptions, type AdoptSetup } from "./adopting.js";
-import { unitFact, type ForeignHost } from "./foreign-world.js";
-import { debian, kubespray, tutorial } from "./layouts.js";
+import type { Adoption } from "../../src/jobs/adopt/report-types.ts";
+import { opensslCa, opensslLeaf } from "../pki/openssl.ts";
+import { everyName, setUpAdopt, type AdoptOptions, type AdoptSetup } from "./adopting.ts";
+import { unitFact, type ForeignHost } from "./foreign-world.ts";
+import { debian, kubespray, tutorial } from "./layouts.ts";
 
 let setup: AdoptSetup;
 beforeAll(() => {

@@ -1,14 +1,14 @@
 /** Units that run a container, on fake hosts. */
 import { describe, expect, test } from "vitest";
-import type { ContainerFact, EtcdRunners, Host, ProcessFact } from "../../src/adapters/host/host.js";
-import { isRunByUnit } from "../../src/jobs/connect/discovery/containers/in-unit.js";
-import { dataFolderOf, valueOf } from "../../src/jobs/connect/discovery/discovered-member.js";
-import { readHost } from "../../src/jobs/connect/discovery/read-host.js";
-import { findMember } from "../../src/jobs/connect/discovery/find-member.js";
-import { subjectOfFound } from "../../src/jobs/doctor/hosts/found-subject.js";
-import { endpointsOf } from "../../src/jobs/connect/here/search.js";
-import { findAllHere, findHere } from "../../src/jobs/connect/here/find-here.js";
-import { foreignWorld, processIn, unitFact } from "./foreign-world.js";
+import type { ContainerFact, EtcdRunners, Host, ProcessFact } from "../../src/adapters/host/host.ts";
+import { isRunByUnit } from "../../src/jobs/connect/discovery/containers/in-unit.ts";
+import { dataFolderOf, valueOf } from "../../src/jobs/connect/discovery/discovered-member.ts";
+import { readHost } from "../../src/jobs/connect/discovery/read-host.ts";
+import { findMember } from "../../src/jobs/connect/discovery/find-member.ts";
+import { subjectOfFound } from "../../src/jobs/doctor/hosts/found-subject.ts";
+import { endpointsOf } from "../../src/jobs/connect/here/search.ts";
+import { findAllHere, findHere } from "../../src/jobs/connect/here/find-here.ts";
+import { foreignWorld, processIn, unitFact } from "./foreign-world.ts";
 
 const address = "10.64.3.7";
 const target = { host: address, user: undefined, port: undefined };

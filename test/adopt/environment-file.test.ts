@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
-import { environmentFileOf } from "../../src/adapters/host/places/systemd/environment-file.js";
-import { onSystemd, serviceSection, startedBy } from "../../src/adapters/host/places/systemd/unit-file.js";
-import { settingsOfUnit } from "../../src/engine/observe/unit-settings.js";
-import { environmentFault } from "../../src/jobs/connect/discovery/definitions.js";
+import { environmentFileOf } from "../../src/adapters/host/places/systemd/environment-file.ts";
+import { onSystemd, serviceSection, startedBy } from "../../src/adapters/host/places/systemd/unit-file.ts";
+import { settingsOfUnit } from "../../src/engine/observe/unit-settings.ts";
+import { environmentFault } from "../../src/jobs/connect/discovery/definitions.ts";
 
 test.each([
   ["# c\rA=1\rB=2\r", { A: "1", B: "2" }],

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
-import { configurationFlags } from "../../src/engine/observe/configuration-file.js";
-import { commandLineFlags, environmentFlags, flagsInForce, type Flags } from "../../src/engine/observe/flags.js";
-import { staticPodOf } from "../../src/engine/observe/static-pod.js";
+import { configurationFlags } from "../../src/engine/observe/configuration-file.ts";
+import { commandLineFlags, environmentFlags, flagsInForce, type Flags } from "../../src/engine/observe/flags.ts";
+import { staticPodOf } from "../../src/engine/observe/static-pod.ts";
 
 const values = (flags: Flags | undefined): Record<string, string> =>
   Object.fromEntries(Object.entries(flags ?? {}).map(([name, { value }]) => [name, value]));

@@ -1,5 +1,5 @@
 /** Fake hosts with files, units and processes that quorate did not create. */
-import { EtcdError, type Member, type MemberListing, type MemberStatus } from "../../src/adapters/etcd/cluster.js";
+import { EtcdError, type Member, type MemberListing, type MemberStatus } from "../../src/adapters/etcd/cluster.ts";
 import type {
   DataFact,
   Host,
@@ -8,10 +8,10 @@ import type {
   ProcessFact,
   Reachable,
   UnitFact,
-} from "../../src/adapters/host/host.js";
-import type { NodeFact } from "../../src/adapters/host/node.js";
-import { QuorateError } from "../../src/base/errors/errors.js";
-import type { World } from "../../src/world/world.js";
+} from "../../src/adapters/host/host.ts";
+import type { NodeFact } from "../../src/adapters/host/node.ts";
+import { QuorateError } from "../../src/base/errors/errors.ts";
+import type { World } from "../../src/world/world.ts";
 
 export interface ForeignHost {
   readonly name: string;

@@ -1,12 +1,12 @@
 /** The search of the machine on which quorate runs, on fake hosts. */
 import { afterAll, describe, expect, test } from "vitest";
-import type { Host } from "../../src/adapters/host/host.js";
-import type { RancherData } from "../../src/jobs/connect/discovery/pods.js";
-import { endpointsOf, type OwnEndpoints } from "../../src/jobs/connect/here/search.js";
-import { findAllHere, type FoundHere } from "../../src/jobs/connect/here/find-here.js";
-import { setUpAdopt } from "./adopting.js";
-import { foreignWorld, processIn, unitFact, type ForeignHost } from "./foreign-world.js";
-import { addresses, debian, kubeadmPod, kubespray } from "./layouts.js";
+import type { Host } from "../../src/adapters/host/host.ts";
+import type { RancherData } from "../../src/jobs/connect/discovery/pods.ts";
+import { endpointsOf, type OwnEndpoints } from "../../src/jobs/connect/here/search.ts";
+import { findAllHere, type FoundHere } from "../../src/jobs/connect/here/find-here.ts";
+import { setUpAdopt } from "./adopting.ts";
+import { foreignWorld, processIn, unitFact, type ForeignHost } from "./foreign-world.ts";
+import { addresses, debian, kubeadmPod, kubespray } from "./layouts.ts";
 
 const setup = setUpAdopt();
 afterAll(() => setup.remove());

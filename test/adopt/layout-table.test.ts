@@ -1,7 +1,7 @@
 /** The layouts of the reference must match those that the lab tests. */
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { rows } from "../lab/rows.js";
+import { rows } from "../lab/rows.ts";
 
 const page: string = readFileSync(new URL("../../docs/adopt.md", import.meta.url), "utf8");
 const linesOf = (pattern: RegExp): string[] => (pattern.exec(page)?.[1] ?? "").trimEnd().split("\n");

@@ -1,9 +1,9 @@
 /** Reads clusters that common tools and guides build, and checks the cluster file that `adopt` writes. */
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { adoptionLines } from "../../src/render/adoption-text.js";
-import { plain } from "../../src/render/style.js";
-import { setUpAdopt, type AdoptSetup, type AdoptOptions } from "./adopting.js";
-import { debian, etcdadm, kubeadmPod, kubeadmUnit, kubespray, tutorial } from "./layouts.js";
+import { adoptionLines } from "../../src/render/adoption-text.ts";
+import { plain } from "../../src/render/style.ts";
+import { setUpAdopt, type AdoptSetup, type AdoptOptions } from "./adopting.ts";
+import { debian, etcdadm, kubeadmPod, kubeadmUnit, kubespray, tutorial } from "./layouts.ts";
 
 let setup: AdoptSetup;
 beforeAll(() => {

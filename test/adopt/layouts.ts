@@ -1,5 +1,5 @@
 /** Clusters as common tools and guides build them: the files on a host, and the etcd process. */
-import { processIn, unitFact, type ForeignHost } from "./foreign-world.js";
+import { processIn, unitFact, type ForeignHost } from "./foreign-world.ts";
 
 export interface Certificates {
   readonly ca: string;

@@ -1,9 +1,9 @@
 /** Which pods `adopt` takes, and the cluster file that it writes for kubeadm's. */
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { memberIdOf } from "../../src/adapters/etcd/identity.js";
-import { setUpAdopt, type AdoptOptions, type AdoptSetup } from "./adopting.js";
-import type { ForeignHost } from "./foreign-world.js";
-import { kubeadmPod, kubeadmUnit } from "./layouts.js";
+import { memberIdOf } from "../../src/adapters/etcd/identity.ts";
+import { setUpAdopt, type AdoptOptions, type AdoptSetup } from "./adopting.ts";
+import type { ForeignHost } from "./foreign-world.ts";
+import { kubeadmPod, kubeadmUnit } from "./layouts.ts";
 
 const manifest = "/etc/kubernetes/manifests/etcd.yaml";
 const withoutCertificates: AdoptOptions = { trust: "none" };

@@ -1,12 +1,12 @@
 /** Clusters that `adopt` refuses, or accepts only with more options. Each case has its own error. */
 import { readFileSync } from "node:fs";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { QuorateError, QuorateErrors } from "../../src/base/errors/errors.js";
-import { peerProfile, serverProfile } from "../../src/adapters/pki/profile.js";
-import { etcdArguments } from "../../src/engine/plan/etcd-arguments.js";
-import { setUpAdopt, everyName, type AdoptSetup, type AdoptOptions } from "./adopting.js";
-import { processIn, unitFact, type ForeignHost } from "./foreign-world.js";
-import { debian, etcdadm, kubeadmUnit, kubespray, tutorial } from "./layouts.js";
+import { QuorateError, QuorateErrors } from "../../src/base/errors/errors.ts";
+import { peerProfile, serverProfile } from "../../src/adapters/pki/profile.ts";
+import { etcdArguments } from "../../src/engine/plan/etcd-arguments.ts";
+import { setUpAdopt, everyName, type AdoptSetup, type AdoptOptions } from "./adopting.ts";
+import { processIn, unitFact, type ForeignHost } from "./foreign-world.ts";
+import { debian, etcdadm, kubeadmUnit, kubespray, tutorial } from "./layouts.ts";
 
 let setup: AdoptSetup;
 beforeAll(() => {

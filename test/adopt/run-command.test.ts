@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { commandsInScript } from "../../src/engine/observe/start-script.js";
+import { commandsInScript } from "../../src/engine/observe/start-script.ts";
 import {
   engineCommandIn,
   isSet,
@@ -8,7 +8,7 @@ import {
   publishedBy,
   variablesOf,
   wordsOf,
-} from "../../src/jobs/connect/discovery/containers/run-command.js";
+} from "../../src/jobs/connect/discovery/containers/run-command.ts";
 
 const read = (line: string) => engineCommandIn(line.split(" "))!;
 

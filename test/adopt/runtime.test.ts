@@ -1,9 +1,9 @@
 /** Environment variables that are not flags of etcd are also written to the cluster file. */
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { desiredOf } from "../../src/engine/plan/desired.js";
-import { setUpAdopt, type AdoptSetup } from "./adopting.js";
-import { unitFact } from "./foreign-world.js";
-import { tutorial } from "./layouts.js";
+import { desiredOf } from "../../src/engine/plan/desired.ts";
+import { setUpAdopt, type AdoptSetup } from "./adopting.ts";
+import { unitFact } from "./foreign-world.ts";
+import { tutorial } from "./layouts.ts";
 
 let setup: AdoptSetup;
 beforeAll(() => {

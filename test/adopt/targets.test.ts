@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
-import { QuorateError } from "../../src/base/errors/errors.js";
-import { targetOf, targetsOf } from "../../src/jobs/connect/discovery/target.js";
+import { QuorateError } from "../../src/base/errors/errors.ts";
+import { targetOf, targetsOf } from "../../src/jobs/connect/discovery/target.ts";
 
 describe("a host on the command line", () => {
   test.each([

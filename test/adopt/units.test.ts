@@ -1,12 +1,12 @@
 import { describe, expect, test } from "vitest";
-import { environmentFileOf } from "../../src/adapters/host/places/systemd/environment-file.js";
+import { environmentFileOf } from "../../src/adapters/host/places/systemd/environment-file.ts";
 import {
   environmentFilesOf,
   serviceSection,
   startedBy,
   expanded,
   splitWords,
-} from "../../src/adapters/host/places/systemd/unit-file.js";
+} from "../../src/adapters/host/places/systemd/unit-file.ts";
 
 const unit = (...texts: string[]): string[] => texts;
 const nothing = (): undefined => undefined;

@@ -2,7 +2,7 @@ import { mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
-import { quorate, type Said, type Sitting } from "../cli/memory-terminal.js";
+import { quorate, type Said, type Sitting } from "../cli/memory-terminal.ts";
 
 describe("`quorate adopt`", () => {
   let folder = "";

@@ -1,20 +1,20 @@
 import { spawn } from "node:child_process";
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
-import { openWorld } from "../../src/world/open.js";
-import { adviceOf } from "../../src/jobs/advise/collect-advice.js";
-import { readSpecFile } from "../../src/cluster-file/load.js";
-import { applyPlan } from "../../src/jobs/run/apply-plan.js";
-import { planAgain } from "../../src/jobs/run/plan-again.js";
-import { planOf, survey } from "../../src/jobs/run/survey/survey.js";
+import { openWorld } from "../../src/world/open.ts";
+import { adviceOf } from "../../src/jobs/advise/collect-advice.ts";
+import { readSpecFile } from "../../src/cluster-file/load.ts";
+import { applyPlan } from "../../src/jobs/run/apply-plan.ts";
+import { planAgain } from "../../src/jobs/run/plan-again.ts";
+import { planOf, survey } from "../../src/jobs/run/survey/survey.ts";
 import { existsSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { etcdFolder } from "../support/etcd-binaries.js";
-import { freePorts } from "../support/free-ports.js";
-import { until } from "../support/until.js";
-import type { Spec } from "../../src/cluster-file/spec.js";
-import type { World } from "../../src/world/world.js";
-import type { Goal } from "../../src/engine/plan/plan.js";
+import { etcdFolder } from "../support/etcd-binaries.ts";
+import { freePorts } from "../support/free-ports.ts";
+import { until } from "../support/until.ts";
+import type { Spec } from "../../src/cluster-file/spec.ts";
+import type { World } from "../../src/world/world.ts";
+import type { Goal } from "../../src/engine/plan/plan.ts";
 
 /** Advice on a real cluster, from its processes and its members' status. */
 const folder = mkdtempSync(join(tmpdir(), "quorate-advise-"));

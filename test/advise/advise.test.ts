@@ -1,9 +1,9 @@
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { advise, isPressing } from "../../src/engine/diagnosis/advice/advise.js";
-import type { AdvisedCluster, AdvisedMember } from "../../src/engine/diagnosis/advice/input.js";
-import { law } from "../properties/law.js";
-import { healthyCluster, healthyMember, withMember, withFlags, withStatus } from "./healthy-cluster.js";
+import { advise, isPressing } from "../../src/engine/diagnosis/advice/advise.ts";
+import type { AdvisedCluster, AdvisedMember } from "../../src/engine/diagnosis/advice/input.ts";
+import { law } from "../properties/law.ts";
+import { healthyCluster, healthyMember, withMember, withFlags, withStatus } from "./healthy-cluster.ts";
 
 const reported = (cluster: AdvisedCluster): string[] =>
   advise(cluster).map(({ severity, id, member }) => `${severity} ${id}${member === undefined ? "" : ` ${member}`}`);

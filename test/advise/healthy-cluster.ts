@@ -1,5 +1,5 @@
 /** A healthy cluster, and functions that change one thing in it. */
-import type { AdvisedCluster, AdvisedMember } from "../../src/engine/diagnosis/advice/input.js";
+import type { AdvisedCluster, AdvisedMember } from "../../src/engine/diagnosis/advice/input.ts";
 
 const tls = {
   "cert-file": "/pki/server.pem",

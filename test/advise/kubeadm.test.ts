@@ -1,11 +1,11 @@
 /** Advice for a cluster of kubeadm names kubeadm's way. */
 import { expect, test } from "vitest";
-import type { Remedy } from "../../src/base/errors/remedy.js";
-import { advise } from "../../src/engine/diagnosis/advice/advise.js";
-import type { AdvisedCluster } from "../../src/engine/diagnosis/advice/input.js";
-import { diagnose } from "../../src/engine/diagnosis/diagnose.js";
-import { finds, healthy } from "../doctor/sample-evidence.js";
-import { healthyMember, withFlags, withMember, withStatus } from "./healthy-cluster.js";
+import type { Remedy } from "../../src/base/errors/remedy.ts";
+import { advise } from "../../src/engine/diagnosis/advice/advise.ts";
+import type { AdvisedCluster } from "../../src/engine/diagnosis/advice/input.ts";
+import { diagnose } from "../../src/engine/diagnosis/diagnose.ts";
+import { finds, healthy } from "../doctor/sample-evidence.ts";
+import { healthyMember, withFlags, withMember, withStatus } from "./healthy-cluster.ts";
 
 const ofKubeadm = (cluster: AdvisedCluster) =>
   advise({ ...cluster, site: { platform: "kubeadm", access: "cluster-file", quorateWords: [], members: [] } });

@@ -1,10 +1,10 @@
 import { expect, test } from "vitest";
-import type { Connection } from "../../src/cluster-file/connection.js";
-import { parseSpec } from "../../src/cluster-file/load.js";
-import type { Advice } from "../../src/engine/diagnosis/advice/advice.js";
-import { isPressing } from "../../src/engine/diagnosis/advice/advise.js";
-import { adviseOnRehearsals, type AdvisedRehearsals } from "../../src/engine/diagnosis/advice/rehearsals.js";
-import { failed, passed } from "../rehearse/stored.js";
+import type { Connection } from "../../src/cluster-file/connection.ts";
+import { parseSpec } from "../../src/cluster-file/load.ts";
+import type { Advice } from "../../src/engine/diagnosis/advice/advice.ts";
+import { isPressing } from "../../src/engine/diagnosis/advice/advise.ts";
+import { adviseOnRehearsals, type AdvisedRehearsals } from "../../src/engine/diagnosis/advice/rehearsals.ts";
+import { failed, passed } from "../rehearse/stored.ts";
 
 const specOf = (more = ""): Connection =>
   parseSpec(`name: shop\nmembers: { a: 10.0.0.1, b: 10.0.0.2, c: 10.0.0.3 }\n${more}`, { file: "/srv/cluster.yaml" });

@@ -1,8 +1,8 @@
 import { expect, it } from "vitest";
-import { advise } from "../../src/engine/diagnosis/advice/advise.js";
-import { adviceLines } from "../../src/render/advice-text.js";
-import { plain } from "../../src/render/style.js";
-import { healthyCluster, healthyMember } from "./healthy-cluster.js";
+import { advise } from "../../src/engine/diagnosis/advice/advise.ts";
+import { adviceLines } from "../../src/render/advice-text.ts";
+import { plain } from "../../src/render/style.ts";
+import { healthyCluster, healthyMember } from "./healthy-cluster.ts";
 
 const layout = { style: plain, width: 80 };
 

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
-import { advise } from "../../src/engine/diagnosis/advice/advise.js";
-import type { RestoreNeeds } from "../../src/engine/diagnosis/advice/input.js";
-import { withMember } from "./healthy-cluster.js";
+import { advise } from "../../src/engine/diagnosis/advice/advise.ts";
+import type { RestoreNeeds } from "../../src/engine/diagnosis/advice/input.ts";
+import { withMember } from "./healthy-cluster.ts";
 
 const mebibyte = 2 ** 20;
 const unnamedSource = { address: "10.0.0.9", next: "name it" };

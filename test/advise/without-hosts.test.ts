@@ -1,9 +1,9 @@
 /** Advice without a cluster file. */
 import { expect, it } from "vitest";
-import { hazards } from "../../src/base/versions/hazards.js";
-import { advise, type Advice } from "../../src/engine/diagnosis/advice/advise.js";
-import type { AdvisedMember } from "../../src/engine/diagnosis/advice/input.js";
-import { healthyCluster } from "./healthy-cluster.js";
+import { hazards } from "../../src/base/versions/hazards.ts";
+import { advise, type Advice } from "../../src/engine/diagnosis/advice/advise.ts";
+import type { AdvisedMember } from "../../src/engine/diagnosis/advice/input.ts";
+import { healthyCluster } from "./healthy-cluster.ts";
 
 const flags = " --endpoints 127.0.0.1:1";
 const mebibyte = 1n << 20n;

@@ -3,12 +3,12 @@
  * time. Each run has a page in __golden__, which also shows changes in timing.
  */
 import { expect, it } from "vitest";
-import type { RunEvent } from "../../src/engine/apply/events.js";
-import type { MemberSpec } from "../../src/cluster-file/spec.js";
-import type { HostAction } from "../../src/adapters/host/host.js";
-import { attempt, type AttemptOptions } from "../fake/attempt.js";
-import { FakeWorld, type FakeSession } from "../fake/fake-world.js";
-import { sampleSpec } from "../fake/sample-spec.js";
+import type { RunEvent } from "../../src/engine/apply/events.ts";
+import type { MemberSpec } from "../../src/cluster-file/spec.ts";
+import type { HostAction } from "../../src/adapters/host/host.ts";
+import { attempt, type AttemptOptions } from "../fake/attempt.ts";
+import { FakeWorld, type FakeSession } from "../fake/fake-world.ts";
+import { sampleSpec } from "../fake/sample-spec.ts";
 
 const spec = sampleSpec({ version: undefined });
 const changed = sampleSpec({ version: undefined, settings: { "snapshot-count": "5000" } });

@@ -1,14 +1,14 @@
 /** Applying a plan: waiting, the lock, the journal, and the observation before the first step. */
 import { describe, expect, it, vi } from "vitest";
-import { applyPlan, type ApplyPlanOptions } from "../../src/jobs/run/apply-plan.js";
-import type { RunEvent } from "../../src/engine/apply/events.js";
-import { QuorateError } from "../../src/base/errors/errors.js";
-import type { Plan } from "../../src/engine/plan/plan.js";
-import { planOf, survey } from "../../src/jobs/run/survey/survey.js";
-import { attempt, factsNow } from "../fake/attempt.js";
-import { keyCanary } from "../fake/fake-authority.js";
-import { FakeWorld, fakeOperator } from "../fake/fake-world.js";
-import { sampleSpec } from "../fake/sample-spec.js";
+import { applyPlan, type ApplyPlanOptions } from "../../src/jobs/run/apply-plan.ts";
+import type { RunEvent } from "../../src/engine/apply/events.ts";
+import { QuorateError } from "../../src/base/errors/errors.ts";
+import type { Plan } from "../../src/engine/plan/plan.ts";
+import { planOf, survey } from "../../src/jobs/run/survey/survey.ts";
+import { attempt, factsNow } from "../fake/attempt.ts";
+import { keyCanary } from "../fake/fake-authority.ts";
+import { FakeWorld, fakeOperator } from "../fake/fake-world.ts";
+import { sampleSpec } from "../fake/sample-spec.ts";
 
 const locked = (world: FakeWorld): string[] =>
   world.machines.filter(({ lock }) => lock !== undefined).map(({ name }) => name);

@@ -1,16 +1,16 @@
 /** The final observation of a run waits for transient deviations, and reports unknown facts as deviations. */
 import { describe, expect, it, vi } from "vitest";
-import { observeFinally } from "../../src/engine/apply/final-observation.js";
-import { Watcher } from "../../src/engine/apply/watcher.js";
-import type { Deviation } from "../../src/engine/conformance/deviation.js";
-import type { Expectation } from "../../src/engine/conformance/expectation.js";
-import { EtcdError, type Member } from "../../src/adapters/etcd/cluster.js";
-import { QuorateError } from "../../src/base/errors/errors.js";
-import type { Observation } from "../../src/engine/observe/observation.js";
-import { expectationOf, survey } from "../../src/jobs/run/survey/survey.js";
-import { attempt } from "../fake/attempt.js";
-import { FakeWorld, type FakeSession } from "../fake/fake-world.js";
-import { sampleSpec } from "../fake/sample-spec.js";
+import { observeFinally } from "../../src/engine/apply/final-observation.ts";
+import { Watcher } from "../../src/engine/apply/watcher.ts";
+import type { Deviation } from "../../src/engine/conformance/deviation.ts";
+import type { Expectation } from "../../src/engine/conformance/expectation.ts";
+import { EtcdError, type Member } from "../../src/adapters/etcd/cluster.ts";
+import { QuorateError } from "../../src/base/errors/errors.ts";
+import type { Observation } from "../../src/engine/observe/observation.ts";
+import { expectationOf, survey } from "../../src/jobs/run/survey/survey.ts";
+import { attempt } from "../fake/attempt.ts";
+import { FakeWorld, type FakeSession } from "../fake/fake-world.ts";
+import { sampleSpec } from "../fake/sample-spec.ts";
 
 const unformed = { formed: undefined, saved: [] };
 

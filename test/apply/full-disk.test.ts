@@ -6,11 +6,11 @@ import { tmpdir, userInfo } from "node:os";
 import { execFileSync, spawnSync } from "node:child_process";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
-import { openLedger } from "../../src/adapters/records/folder-ledger.js";
-import { savedIn, saveIn } from "../../src/adapters/records/saved-snapshots.js";
-import type { HostAction } from "../../src/adapters/host/host.js";
-import { openLocalHost } from "../../src/adapters/host/local-host.js";
-import { smallDisk, type SmallDisk } from "../support/small-disk.js";
+import { openLedger } from "../../src/adapters/records/folder-ledger.ts";
+import { savedIn, saveIn } from "../../src/adapters/records/saved-snapshots.ts";
+import type { HostAction } from "../../src/adapters/host/host.ts";
+import { openLocalHost } from "../../src/adapters/host/local-host.ts";
+import { smallDisk, type SmallDisk } from "../support/small-disk.ts";
 
 /** A snapshot in etcd's format: the pages of the database and their SHA-256. */
 function snapshotOf(pages: number): Buffer {

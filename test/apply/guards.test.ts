@@ -1,12 +1,12 @@
 /** The facts on which the quorum depends are checked again right before a step. Unknown facts do not count as good. */
 import { describe, expect, it } from "vitest";
-import { factsOf } from "../../src/engine/observe/facts-of.js";
-import type { Facts, MemberFacts } from "../../src/engine/observe/facts.js";
-import { promoteMember } from "../../src/engine/steps/promote-member.js";
-import { survey } from "../../src/jobs/run/survey/survey.js";
-import { attempt, factsNow } from "../fake/attempt.js";
-import { FakeWorld } from "../fake/fake-world.js";
-import { sampleSpec } from "../fake/sample-spec.js";
+import { factsOf } from "../../src/engine/observe/facts-of.ts";
+import type { Facts, MemberFacts } from "../../src/engine/observe/facts.ts";
+import { promoteMember } from "../../src/engine/steps/promote-member.ts";
+import { survey } from "../../src/jobs/run/survey/survey.ts";
+import { attempt, factsNow } from "../fake/attempt.ts";
+import { FakeWorld } from "../fake/fake-world.ts";
+import { sampleSpec } from "../fake/sample-spec.ts";
 
 describe("the guard of a restart", () => {
   it("refuses the restart when another member has failed since the stage started", async () => {

@@ -1,7 +1,7 @@
 import { expect, it, vi } from "vitest";
-import { Journal, parseJournal } from "../../src/engine/apply/journal.js";
-import type { RunEvent } from "../../src/engine/apply/events.js";
-import { FakeLedger } from "../fake/fake-ledger.js";
+import { Journal, parseJournal } from "../../src/engine/apply/journal.ts";
+import type { RunEvent } from "../../src/engine/apply/events.ts";
+import { FakeLedger } from "../fake/fake-ledger.ts";
 
 const event = (stage: number): RunEvent => ({
   ...{ at: "2026-11-28T09:00:00.000Z", run: "r", type: "stage-done" },

@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
-import { statusIn } from "../../src/adapters/etcd/member-state.js";
-import { StatusResponse } from "../../src/adapters/etcd/proto/rpc.js";
-import type { StartScript } from "../../src/cluster-file/start-script.js";
-import { ListWatch } from "../../src/engine/apply/list-watch.js";
-import type { ServingEndpoint } from "../../src/engine/observe/observation.js";
+import { statusIn } from "../../src/adapters/etcd/member-state.ts";
+import { StatusResponse } from "../../src/adapters/etcd/proto/rpc.ts";
+import type { StartScript } from "../../src/cluster-file/start-script.ts";
+import { ListWatch } from "../../src/engine/apply/list-watch.ts";
+import type { ServingEndpoint } from "../../src/engine/observe/observation.ts";
 
 const peerUrl = "http://b:2380";
 const a = { id: "1", name: "a", peerUrls: ["http://a:2380"], clientUrls: [], isLearner: false };

@@ -1,9 +1,9 @@
 import { expect, it } from "vitest";
-import { takeLock } from "../../src/engine/apply/lock.js";
-import type { LockHolder } from "../../src/adapters/host/host.js";
-import { FakeHost } from "../fake/fake-host.js";
-import { FakeWorld } from "../fake/fake-world.js";
-import { sampleSpec } from "../fake/sample-spec.js";
+import { takeLock } from "../../src/engine/apply/lock.ts";
+import type { LockHolder } from "../../src/adapters/host/host.ts";
+import { FakeHost } from "../fake/fake-host.ts";
+import { FakeWorld } from "../fake/fake-world.ts";
+import { sampleSpec } from "../fake/sample-spec.ts";
 
 const holder = (run: string): LockHolder => ({
   ...{ operator: "ann", machine: "laptop", pid: 1, command: "quorate up", since: "2026-12-01T00:00:00.000Z" },

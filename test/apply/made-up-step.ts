@@ -1,7 +1,7 @@
 /** Steps of kinds that exist only in one test, so that it can choose each field of the step contract. */
-import { withMember } from "../../src/engine/observe/facts.js";
-import { kinds, type Step } from "../../src/engine/steps/kinds.js";
-import type { StepKind } from "../../src/engine/steps/step.js";
+import { withMember } from "../../src/engine/observe/facts.ts";
+import { kinds, type Step } from "../../src/engine/steps/kinds.ts";
+import type { StepKind } from "../../src/engine/steps/step.ts";
 
 export type MadeUpKind = Partial<StepKind<Step, unknown>>;
 

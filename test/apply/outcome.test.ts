@@ -1,16 +1,16 @@
 /** The result of a run: its outcome, its records, and the cases in which it does not start. */
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
-import { apply, type ApplyOptions, type Report } from "../../src/engine/apply/apply.js";
-import type { RunEvent } from "../../src/engine/apply/events.js";
-import { QuorateError } from "../../src/base/errors/errors.js";
-import { EtcdError } from "../../src/adapters/etcd/cluster.js";
-import type { Goal, Problem } from "../../src/engine/plan/plan.js";
-import { kindOf, type Step } from "../../src/engine/steps/kinds.js";
-import { expectationOf, planOf, survey } from "../../src/jobs/run/survey/survey.js";
-import { attempt } from "../fake/attempt.js";
-import { FakeWorld } from "../fake/fake-world.js";
-import { sampleSpec } from "../fake/sample-spec.js";
-import { changing, madeUp, refusing, removeMadeUp, type MadeUpKind } from "./made-up-step.js";
+import { apply, type ApplyOptions, type Report } from "../../src/engine/apply/apply.ts";
+import type { RunEvent } from "../../src/engine/apply/events.ts";
+import { QuorateError } from "../../src/base/errors/errors.ts";
+import { EtcdError } from "../../src/adapters/etcd/cluster.ts";
+import type { Goal, Problem } from "../../src/engine/plan/plan.ts";
+import { kindOf, type Step } from "../../src/engine/steps/kinds.ts";
+import { expectationOf, planOf, survey } from "../../src/jobs/run/survey/survey.ts";
+import { attempt } from "../fake/attempt.ts";
+import { FakeWorld } from "../fake/fake-world.ts";
+import { sampleSpec } from "../fake/sample-spec.ts";
+import { changing, madeUp, refusing, removeMadeUp, type MadeUpKind } from "./made-up-step.ts";
 
 let world: FakeWorld;
 let events: RunEvent[];

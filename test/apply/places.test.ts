@@ -1,15 +1,15 @@
 /** The records of places and of unexpected members, from which `destroy` knows where to look. */
 import { beforeAll, expect, it } from "vitest";
-import { recordKnownMembers, recordUnexpectedMembers } from "../../src/engine/apply/known-members.js";
-import { memberNamed } from "../../src/cluster-file/spec.js";
-import type { Observation } from "../../src/engine/observe/observation.js";
-import type { Plan } from "../../src/engine/plan/plan.js";
-import { survey } from "../../src/jobs/run/survey/survey.js";
-import { FakeWorld } from "../fake/fake-world.js";
-import { running } from "../fake/restoring.js";
-import { sampleSpec } from "../fake/sample-spec.js";
-import { otherwise } from "../plan/world-of.js";
-import { stepOf } from "../properties/arbitrary/step.js";
+import { recordKnownMembers, recordUnexpectedMembers } from "../../src/engine/apply/known-members.ts";
+import { memberNamed } from "../../src/cluster-file/spec.ts";
+import type { Observation } from "../../src/engine/observe/observation.ts";
+import type { Plan } from "../../src/engine/plan/plan.ts";
+import { survey } from "../../src/jobs/run/survey/survey.ts";
+import { FakeWorld } from "../fake/fake-world.ts";
+import { running } from "../fake/restoring.ts";
+import { sampleSpec } from "../fake/sample-spec.ts";
+import { otherwise } from "../plan/world-of.ts";
+import { stepOf } from "../properties/arbitrary/step.ts";
 
 const spec = sampleSpec();
 let observation: Observation;

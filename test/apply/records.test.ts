@@ -1,20 +1,20 @@
 /** Records of a run: known members, the reached version, the journal, the lock, and the results of steps. */
 import { describe, expect, it } from "vitest";
-import type { RunEvent } from "../../src/engine/apply/events.js";
-import { Journal, parseJournal } from "../../src/engine/apply/journal.js";
-import { recordKnownMembers, recordReached } from "../../src/engine/apply/known-members.js";
-import { takeLock } from "../../src/engine/apply/lock.js";
-import { emitRest, failureOf, type Begun } from "../../src/engine/apply/step-events.js";
-import { QuorateError } from "../../src/base/errors/errors.js";
-import type { Host } from "../../src/adapters/host/host.js";
-import type { Facts, MemberFacts } from "../../src/engine/observe/facts.js";
-import type { Plan } from "../../src/engine/plan/plan.js";
-import { FakeLedger } from "../fake/fake-ledger.js";
-import { sampleSpec } from "../fake/sample-spec.js";
-import { stepOf } from "../properties/arbitrary/step.js";
-import { otherwise, type Otherwise } from "../plan/world-of.js";
-import { recordingWorld, type Answers } from "../support/recording-world.js";
-import { stubs } from "./stub-watcher.js";
+import type { RunEvent } from "../../src/engine/apply/events.ts";
+import { Journal, parseJournal } from "../../src/engine/apply/journal.ts";
+import { recordKnownMembers, recordReached } from "../../src/engine/apply/known-members.ts";
+import { takeLock } from "../../src/engine/apply/lock.ts";
+import { emitRest, failureOf, type Begun } from "../../src/engine/apply/step-events.ts";
+import { QuorateError } from "../../src/base/errors/errors.ts";
+import type { Host } from "../../src/adapters/host/host.ts";
+import type { Facts, MemberFacts } from "../../src/engine/observe/facts.ts";
+import type { Plan } from "../../src/engine/plan/plan.ts";
+import { FakeLedger } from "../fake/fake-ledger.ts";
+import { sampleSpec } from "../fake/sample-spec.ts";
+import { stepOf } from "../properties/arbitrary/step.ts";
+import { otherwise, type Otherwise } from "../plan/world-of.ts";
+import { recordingWorld, type Answers } from "../support/recording-world.ts";
+import { stubs } from "./stub-watcher.ts";
 
 const spec = sampleSpec();
 const [a, b] = spec.members;

@@ -1,16 +1,16 @@
 /** Once restored data serves, no error code advises a command that replaces it. The words are what an operator acts on. */
 import { describe, expect, test } from "vitest";
-import { again, byHand, joined, quorate, repeating } from "../../src/base/errors/advice.js";
-import { catalogue } from "../../src/base/errors/catalogue.js";
-import { QuorateError, type ErrorCode } from "../../src/base/errors/errors.js";
-import type { Remedy } from "../../src/base/errors/remedy.js";
-import { connectionTo } from "../../src/cluster-file/connection-to.js";
-import type { Connection } from "../../src/cluster-file/connection.js";
-import { continuation, ofFailedRun, ofFailedStep, ofThrown, ofProblem } from "../../src/engine/apply/rest-of-repair.js";
-import { failureOf } from "../../src/engine/apply/step-events.js";
-import type { Problem } from "../../src/engine/plan/plan.js";
-import { withAdviceFor } from "../../src/platforms/of-cluster.js";
-import { only } from "../scenarios/changes.js";
+import { again, byHand, joined, quorate, repeating } from "../../src/base/errors/advice.ts";
+import { catalogue } from "../../src/base/errors/catalogue.ts";
+import { QuorateError, type ErrorCode } from "../../src/base/errors/errors.ts";
+import type { Remedy } from "../../src/base/errors/remedy.ts";
+import { connectionTo } from "../../src/cluster-file/connection-to.ts";
+import type { Connection } from "../../src/cluster-file/connection.ts";
+import { continuation, ofFailedRun, ofFailedStep, ofThrown, ofProblem } from "../../src/engine/apply/rest-of-repair.ts";
+import { failureOf } from "../../src/engine/apply/step-events.ts";
+import type { Problem } from "../../src/engine/plan/plan.ts";
+import { withAdviceFor } from "../../src/platforms/of-cluster.ts";
+import { only } from "../scenarios/changes.ts";
 
 const replacing =
   /same command|command again|same call|restore again|--anew|--start-over|--undo|quorate restore(?! --continue)/;

@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
-import { dialTimeoutOf, Restarts } from "../../src/engine/apply/restarts.js";
-import type { PeerLink } from "../../src/adapters/etcd/cluster.js";
-import { connectedMembers } from "../../src/engine/observe/connections.js";
-import type { EndpointObservation, Observation } from "../../src/engine/observe/observation.js";
-import { sampleSpec } from "../fake/sample-spec.js";
+import { dialTimeoutOf, Restarts } from "../../src/engine/apply/restarts.ts";
+import type { PeerLink } from "../../src/adapters/etcd/cluster.ts";
+import { connectedMembers } from "../../src/engine/observe/connections.ts";
+import type { EndpointObservation, Observation } from "../../src/engine/observe/observation.ts";
+import { sampleSpec } from "../fake/sample-spec.ts";
 
 const names = ["a", "b", "c"];
 const link = (from: string, to: string, change: Partial<PeerLink> = {}): PeerLink => ({

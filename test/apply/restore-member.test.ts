@@ -1,14 +1,14 @@
 /** A member that fails after its restart gets its earlier settings back, or the error says why not. */
 import { describe, expect, it } from "vitest";
-import type { HostStageContext } from "../../src/engine/apply/stage-context.js";
-import { putBack } from "../../src/engine/apply/restore-member.js";
-import { QuorateError } from "../../src/base/errors/errors.js";
-import { digestOf } from "../../src/base/files/digest.js";
-import type { MemberFacts } from "../../src/engine/observe/facts.js";
-import type { RestartMember } from "../../src/engine/steps/restart-member.js";
-import { otherwise, type Otherwise } from "../plan/world-of.js";
-import { stubs, type Lookup } from "./stub-watcher.js";
-import { sampleSpec } from "../fake/sample-spec.js";
+import type { HostStageContext } from "../../src/engine/apply/stage-context.ts";
+import { putBack } from "../../src/engine/apply/restore-member.ts";
+import { QuorateError } from "../../src/base/errors/errors.ts";
+import { digestOf } from "../../src/base/files/digest.ts";
+import type { MemberFacts } from "../../src/engine/observe/facts.ts";
+import type { RestartMember } from "../../src/engine/steps/restart-member.ts";
+import { otherwise, type Otherwise } from "../plan/world-of.ts";
+import { stubs, type Lookup } from "./stub-watcher.ts";
+import { sampleSpec } from "../fake/sample-spec.ts";
 
 const url = "https://10.64.3.8:2380";
 const unit = (config: string, listens = url): string =>

@@ -1,12 +1,12 @@
 /** A member that was adopted with a package's unit gets that unit and its drop-ins back if its first change fails. */
 import { expect, test } from "vitest";
-import { putBack } from "../../src/engine/apply/restore-member.js";
-import type { HostStageContext } from "../../src/engine/apply/stage-context.js";
-import { QuorateError } from "../../src/base/errors/errors.js";
-import type { HostAction } from "../../src/adapters/host/host.js";
-import type { RestartMember } from "../../src/engine/steps/restart-member.js";
-import { otherwise } from "../plan/world-of.js";
-import { sampleSpec } from "../fake/sample-spec.js";
+import { putBack } from "../../src/engine/apply/restore-member.ts";
+import type { HostStageContext } from "../../src/engine/apply/stage-context.ts";
+import { QuorateError } from "../../src/base/errors/errors.ts";
+import type { HostAction } from "../../src/adapters/host/host.ts";
+import type { RestartMember } from "../../src/engine/steps/restart-member.ts";
+import { otherwise } from "../plan/world-of.ts";
+import { sampleSpec } from "../fake/sample-spec.ts";
 
 const unit = "/etc/systemd/system/etcd.service";
 const file = { path: unit, text: "[Service]\n", mode: "0644", owner: "root", group: "root" };

@@ -1,8 +1,8 @@
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
-import type { EventBody } from "../../src/engine/apply/events.js";
-import { holdsUp } from "../../src/engine/apply/explain-failure.js";
-import { Silence } from "../../src/engine/apply/silence.js";
-import type { Step } from "../../src/engine/steps/kinds.js";
+import type { EventBody } from "../../src/engine/apply/events.ts";
+import { holdsUp } from "../../src/engine/apply/explain-failure.ts";
+import { Silence } from "../../src/engine/apply/silence.ts";
+import type { Step } from "../../src/engine/steps/kinds.ts";
 
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());

@@ -1,12 +1,12 @@
 /** Which steps of a member are still performed after a failure, and what is observed around them. */
 import { afterEach, expect, it, vi } from "vitest";
-import type { Journal } from "../../src/engine/apply/journal.js";
-import { confirm, performStage } from "../../src/engine/apply/perform-stage.js";
-import { QuorateError } from "../../src/base/errors/errors.js";
-import type { Step } from "../../src/engine/steps/kinds.js";
-import { otherwise } from "../plan/world-of.js";
-import { changing, madeUp, refusing, removeMadeUp, type MadeUpKind } from "./made-up-step.js";
-import { stubs } from "./stub-watcher.js";
+import type { Journal } from "../../src/engine/apply/journal.ts";
+import { confirm, performStage } from "../../src/engine/apply/perform-stage.ts";
+import { QuorateError } from "../../src/base/errors/errors.ts";
+import type { Step } from "../../src/engine/steps/kinds.ts";
+import { otherwise } from "../plan/world-of.ts";
+import { changing, madeUp, refusing, removeMadeUp, type MadeUpKind } from "./made-up-step.ts";
+import { stubs } from "./stub-watcher.ts";
 
 afterEach(removeMadeUp);
 

@@ -1,9 +1,9 @@
 /** A started member's log replaces the wait for a dial to fail, but only when it shows both dials. */
 import { describe, expect, it } from "vitest";
-import { Restarts } from "../../src/engine/apply/restarts.js";
-import { connectedMembers } from "../../src/engine/observe/connections.js";
-import type { Observation } from "../../src/engine/observe/observation.js";
-import { peersDialledBothWays } from "../../src/engine/observe/peer-streams.js";
+import { Restarts } from "../../src/engine/apply/restarts.ts";
+import { connectedMembers } from "../../src/engine/observe/connections.ts";
+import type { Observation } from "../../src/engine/observe/observation.ts";
+import { peersDialledBothWays } from "../../src/engine/observe/peer-streams.ts";
 
 const line = (event: string, side: "reader" | "writer", peer: string, stream = "stream Message") =>
   JSON.stringify({

@@ -1,9 +1,9 @@
 /** A watcher with given facts, which logs its observations, and a clock that advances only when it is set or sleeps. */
-import type { Emit, EventBody } from "../../src/engine/apply/events.js";
-import type { Watcher } from "../../src/engine/apply/watcher.js";
-import type { World } from "../../src/world/world.js";
-import type { Facts } from "../../src/engine/observe/facts.js";
-import { sampleSpec } from "../fake/sample-spec.js";
+import type { Emit, EventBody } from "../../src/engine/apply/events.ts";
+import type { Watcher } from "../../src/engine/apply/watcher.ts";
+import type { World } from "../../src/world/world.ts";
+import type { Facts } from "../../src/engine/observe/facts.ts";
+import { sampleSpec } from "../fake/sample-spec.ts";
 
 export interface Lookup {
   /** Called for each observation. */

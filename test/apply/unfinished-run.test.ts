@@ -1,8 +1,8 @@
 import { expect, it } from "vitest";
-import { unfinishedRun } from "../../src/jobs/status/unfinished-run.js";
-import { attempt } from "../fake/attempt.js";
-import { FakeWorld } from "../fake/fake-world.js";
-import { sampleSpec } from "../fake/sample-spec.js";
+import { unfinishedRun } from "../../src/jobs/status/unfinished-run.ts";
+import { attempt } from "../fake/attempt.ts";
+import { FakeWorld } from "../fake/fake-world.ts";
+import { sampleSpec } from "../fake/sample-spec.ts";
 
 it("a run that was stopped with Ctrl-C is unfinished until another one ends", async () => {
   const world = new FakeWorld(sampleSpec());

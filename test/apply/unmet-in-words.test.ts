@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { unmetInWords } from "../../src/engine/apply/unmet-in-words.js";
-import type { MemberFacts } from "../../src/engine/observe/facts.js";
+import { unmetInWords } from "../../src/engine/apply/unmet-in-words.ts";
+import type { MemberFacts } from "../../src/engine/observe/facts.ts";
 
 const serves = { process: "up", peer: "yes", serving: "yes", caughtUp: "yes", belowQuota: "yes" } as const;
 const silent = { process: "up", peer: "yes", serving: "no", caughtUp: "no", belowQuota: "unknown" } as const;

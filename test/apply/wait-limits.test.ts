@@ -1,12 +1,12 @@
 /** What ends a wait, and what it observes, by the fields of a step's kind. */
 import { afterEach, expect, it, vi } from "vitest";
-import { keepsQuorum } from "../../src/engine/apply/quorum-watch.js";
-import { waitForEffect, waitForGuard } from "../../src/engine/apply/wait.js";
-import type { QuorateError } from "../../src/base/errors/errors.js";
-import type { Plan } from "../../src/engine/plan/plan.js";
-import { otherwise } from "../plan/world-of.js";
-import { changing, madeUp, refusing, removeMadeUp, type MadeUpKind } from "./made-up-step.js";
-import { stubs } from "./stub-watcher.js";
+import { keepsQuorum } from "../../src/engine/apply/quorum-watch.ts";
+import { waitForEffect, waitForGuard } from "../../src/engine/apply/wait.ts";
+import type { QuorateError } from "../../src/base/errors/errors.ts";
+import type { Plan } from "../../src/engine/plan/plan.ts";
+import { otherwise } from "../plan/world-of.ts";
+import { changing, madeUp, refusing, removeMadeUp, type MadeUpKind } from "./made-up-step.ts";
+import { stubs } from "./stub-watcher.ts";
 
 afterEach(removeMadeUp);
 

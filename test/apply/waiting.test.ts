@@ -1,15 +1,15 @@
 /** A wait ends with the effect, a timeout, a failed process, a lost quorum, or missing connections. */
 import { describe, expect, it } from "vitest";
-import { QuorumWatch } from "../../src/engine/apply/quorum-watch.js";
-import { Connecting } from "../../src/engine/apply/wait-for-connections.js";
-import { missing, waitForEffect, waitForGuard } from "../../src/engine/apply/wait.js";
-import { QuorateError } from "../../src/base/errors/errors.js";
-import { withMember, type Facts, type MemberFacts } from "../../src/engine/observe/facts.js";
-import type { Step } from "../../src/engine/steps/kinds.js";
-import { sampleSpec } from "../fake/sample-spec.js";
-import { stepOf } from "../properties/arbitrary/step.js";
-import { otherwise, type Otherwise } from "../plan/world-of.js";
-import { stubs, type Lookup, type Stubs } from "./stub-watcher.js";
+import { QuorumWatch } from "../../src/engine/apply/quorum-watch.ts";
+import { Connecting } from "../../src/engine/apply/wait-for-connections.ts";
+import { missing, waitForEffect, waitForGuard } from "../../src/engine/apply/wait.ts";
+import { QuorateError } from "../../src/base/errors/errors.ts";
+import { withMember, type Facts, type MemberFacts } from "../../src/engine/observe/facts.ts";
+import type { Step } from "../../src/engine/steps/kinds.ts";
+import { sampleSpec } from "../fake/sample-spec.ts";
+import { stepOf } from "../properties/arbitrary/step.ts";
+import { otherwise, type Otherwise } from "../plan/world-of.ts";
+import { stubs, type Lookup, type Stubs } from "./stub-watcher.ts";
 
 const spec = sampleSpec();
 const [, b] = spec.members;

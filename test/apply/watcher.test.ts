@@ -1,14 +1,14 @@
 /** Which facts a watcher observes again, and which earlier ones it keeps. */
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
-import { changedSources } from "../../src/engine/apply/changed-sources.js";
-import { Watcher } from "../../src/engine/apply/watcher.js";
-import type { MemberFacts } from "../../src/engine/observe/facts.js";
-import type { Observation } from "../../src/engine/observe/observation.js";
-import { survey } from "../../src/jobs/run/survey/survey.js";
-import { attempt } from "../fake/attempt.js";
-import { FakeHost } from "../fake/fake-host.js";
-import { FakeWorld } from "../fake/fake-world.js";
-import { sampleSpec } from "../fake/sample-spec.js";
+import { changedSources } from "../../src/engine/apply/changed-sources.ts";
+import { Watcher } from "../../src/engine/apply/watcher.ts";
+import type { MemberFacts } from "../../src/engine/observe/facts.ts";
+import type { Observation } from "../../src/engine/observe/observation.ts";
+import { survey } from "../../src/jobs/run/survey/survey.ts";
+import { attempt } from "../fake/attempt.ts";
+import { FakeHost } from "../fake/fake-host.ts";
+import { FakeWorld } from "../fake/fake-world.ts";
+import { sampleSpec } from "../fake/sample-spec.ts";
 
 let world: FakeWorld;
 let watcher: Watcher;

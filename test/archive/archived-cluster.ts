@@ -3,15 +3,15 @@ import { appendFileSync, readdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { generateX25519Identity, identityToRecipient } from "age-encryption";
 import { expect } from "vitest";
-import type { ArchiveEvent } from "../../src/data/archive/events.js";
-import type { Moment } from "../../src/data/archive/moment.js";
-import { withBackupKeys } from "../../src/data/archive/replayed.js";
-import { readSpecFile } from "../../src/cluster-file/load.js";
-import type { KeyValue, Kv } from "../../src/adapters/etcd/keys/api.js";
-import { runArchive } from "../../src/jobs/archive/archive.js";
-import { openWorld } from "../../src/world/open.js";
-import { DatabaseCluster } from "../maintenance/database-cluster.js";
-import { until } from "../support/until.js";
+import type { ArchiveEvent } from "../../src/data/archive/events.ts";
+import type { Moment } from "../../src/data/archive/moment.ts";
+import { withBackupKeys } from "../../src/data/archive/replayed.ts";
+import { readSpecFile } from "../../src/cluster-file/load.ts";
+import type { KeyValue, Kv } from "../../src/adapters/etcd/keys/api.ts";
+import { runArchive } from "../../src/jobs/archive/archive.ts";
+import { openWorld } from "../../src/world/open.ts";
+import { DatabaseCluster } from "../maintenance/database-cluster.ts";
+import { until } from "../support/until.ts";
 
 const comparable = (kv: KeyValue) => ({
   ...kv,

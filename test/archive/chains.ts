@@ -1,16 +1,16 @@
 /** Chains without etcd. The backup has revision 7, and each later revision puts its own number. */
-import { readChain } from "../../src/data/archive/chain.js";
-import { contentsIn } from "../../src/data/archive/contents.js";
-import type { Content } from "../../src/data/archive/transactions.js";
-import { writeSegment } from "../../src/data/archive/write-segment.js";
-import { Event, KeyValue } from "../../src/adapters/etcd/proto/kv.js";
-import type { Vault } from "../../src/adapters/vault/vault.js";
-import { QuorateError } from "../../src/base/errors/errors.js";
-import type { Backup } from "../../src/data/backup/backup.js";
-import { readCatalogue } from "../../src/data/backup/catalogue.js";
-import { chooseBackup } from "../../src/data/backup/choose.js";
-import type { Store } from "../../src/data/backup/store.js";
-import { putBackup, storeWith } from "../backup/stores.js";
+import { readChain } from "../../src/data/archive/chain.ts";
+import { contentsIn } from "../../src/data/archive/contents.ts";
+import type { Content } from "../../src/data/archive/transactions.ts";
+import { writeSegment } from "../../src/data/archive/write-segment.ts";
+import { Event, KeyValue } from "../../src/adapters/etcd/proto/kv.ts";
+import type { Vault } from "../../src/adapters/vault/vault.ts";
+import { QuorateError } from "../../src/base/errors/errors.ts";
+import type { Backup } from "../../src/data/backup/backup.ts";
+import { readCatalogue } from "../../src/data/backup/catalogue.ts";
+import { chooseBackup } from "../../src/data/backup/choose.ts";
+import type { Store } from "../../src/data/backup/store.ts";
+import { putBackup, storeWith } from "../backup/stores.ts";
 
 export const range = (first: number, last: number) => Array.from({ length: last - first + 1 }, (_, n) => first + n);
 

@@ -1,12 +1,12 @@
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, it, onTestFinished, vi } from "vitest";
-import { farBehind } from "../../src/data/archive/catch-up.js";
-import type { ArchiveEvent } from "../../src/data/archive/events.js";
-import { connect } from "../../src/index.js";
-import { op, openClient } from "../etcd-client/client.js";
-import { etcdFolder } from "../support/etcd-binaries.js";
-import { realEtcd, type RealEtcd } from "../support/real-etcd.js";
-import { smallDisk } from "../support/small-disk.js";
+import { farBehind } from "../../src/data/archive/catch-up.ts";
+import type { ArchiveEvent } from "../../src/data/archive/events.ts";
+import { connect } from "../../src/index.ts";
+import { op, openClient } from "../etcd-client/client.ts";
+import { etcdFolder } from "../support/etcd-binaries.ts";
+import { realEtcd, type RealEtcd } from "../support/real-etcd.ts";
+import { smallDisk } from "../support/small-disk.ts";
 
 const version = "3.5.30";
 let etcd: RealEtcd;

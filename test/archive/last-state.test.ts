@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
-import { QuorateError } from "../../src/base/errors/errors.js";
-import { lastState, laterData } from "../../src/data/archive/last-state.js";
-import { readCatalogue } from "../../src/data/backup/catalogue.js";
-import { chainWith, range } from "./chains.js";
+import { QuorateError } from "../../src/base/errors/errors.ts";
+import { lastState, laterData } from "../../src/data/archive/last-state.ts";
+import { readCatalogue } from "../../src/data/backup/catalogue.ts";
+import { chainWith, range } from "./chains.ts";
 
 /** The backup has revision 7. @param damaged the first revision that cannot be applied */
 async function restored(spans: readonly (readonly [number, number])[], damaged = Infinity, hasRoom = true) {

@@ -1,10 +1,10 @@
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
-import { Listing } from "../../src/data/archive/listing.js";
-import { groupsIn } from "../../src/data/archive/merge-groups.js";
-import { NameTable } from "../../src/data/archive/name-table.js";
-import { parseName, stemOf } from "../../src/data/archive/segment-name.js";
-import { memoryVault, range } from "./chains.js";
+import { Listing } from "../../src/data/archive/listing.ts";
+import { groupsIn } from "../../src/data/archive/merge-groups.ts";
+import { NameTable } from "../../src/data/archive/name-table.ts";
+import { parseName, stemOf } from "../../src/data/archive/segment-name.ts";
+import { memoryVault, range } from "./chains.ts";
 
 interface Drawn {
   first: bigint;

@@ -1,12 +1,12 @@
 /** Retention and the catalogue beside long chains, in S3. */
 import { expect, onTestFinished, test, vi } from "vitest";
-import { chainFolder, stemOf } from "../../src/data/archive/segment-name.js";
-import { readCatalogue } from "../../src/data/backup/catalogue.js";
-import { backupState } from "../../src/jobs/backup/backup-state.js";
-import { pruneBackups } from "../../src/jobs/backup/prune-backups.js";
-import { putBackup, storeWith } from "../backup/stores.js";
-import { mockEnvironment, MockS3 } from "../vault/mock-s3.js";
-import { range } from "./chains.js";
+import { chainFolder, stemOf } from "../../src/data/archive/segment-name.ts";
+import { readCatalogue } from "../../src/data/backup/catalogue.ts";
+import { backupState } from "../../src/jobs/backup/backup-state.ts";
+import { pruneBackups } from "../../src/jobs/backup/prune-backups.ts";
+import { putBackup, storeWith } from "../backup/stores.ts";
+import { mockEnvironment, MockS3 } from "../vault/mock-s3.ts";
+import { range } from "./chains.ts";
 
 /** Two backups with 1,500 segments each, of which `keep` removes the older. */
 async function twoChains() {

@@ -3,10 +3,10 @@ import { execFile } from "node:child_process";
 import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { said, type Ended } from "../cli/quorate.js";
-import { DatabaseCluster } from "../maintenance/database-cluster.js";
-import { etcdFolder } from "../support/etcd-binaries.js";
-import { onVersion } from "../support/matrix.js";
+import { said, type Ended } from "../cli/quorate.ts";
+import { DatabaseCluster } from "../maintenance/database-cluster.ts";
+import { etcdFolder } from "../support/etcd-binaries.ts";
+import { onVersion } from "../support/matrix.ts";
 
 const members = ["etcd-0", "etcd-1", "etcd-2"];
 const password = "canary-51c2-app";

@@ -1,8 +1,8 @@
 import { afterAll, beforeAll, expect, it } from "vitest";
-import type { ArchiveEvent } from "../../src/data/archive/events.js";
-import { runArchive } from "../../src/jobs/archive/archive.js";
-import { until } from "../support/until.js";
-import { archivedCluster, rangeAt, type ArchivedCluster } from "./archived-cluster.js";
+import type { ArchiveEvent } from "../../src/data/archive/events.ts";
+import { runArchive } from "../../src/jobs/archive/archive.ts";
+import { until } from "../support/until.ts";
+import { archivedCluster, rangeAt, type ArchivedCluster } from "./archived-cluster.ts";
 
 let cluster: ArchivedCluster;
 beforeAll(async () => {

@@ -2,16 +2,16 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { generateX25519Identity, identityToRecipient } from "age-encryption";
 import { expect, test } from "vitest";
-import { readChain } from "../../src/data/archive/chain.js";
-import { levelVaults } from "../../src/data/archive/copy-chain.js";
-import { mergeChain } from "../../src/data/archive/merge.js";
-import { positionIn } from "../../src/data/archive/position.js";
-import { revisionAt } from "../../src/data/archive/revision-at.js";
-import type { Vault } from "../../src/adapters/vault/vault.js";
-import { QuorateError } from "../../src/base/errors/errors.js";
-import { mergeChains } from "../../src/jobs/archive/merge.js";
-import { storeWith } from "../backup/stores.js";
-import { chainWith, memoryVault, range, valuesIn } from "./chains.js";
+import { readChain } from "../../src/data/archive/chain.ts";
+import { levelVaults } from "../../src/data/archive/copy-chain.ts";
+import { mergeChain } from "../../src/data/archive/merge.ts";
+import { positionIn } from "../../src/data/archive/position.ts";
+import { revisionAt } from "../../src/data/archive/revision-at.ts";
+import type { Vault } from "../../src/adapters/vault/vault.ts";
+import { QuorateError } from "../../src/base/errors/errors.ts";
+import { mergeChains } from "../../src/jobs/archive/merge.ts";
+import { storeWith } from "../backup/stores.ts";
+import { chainWith, memoryVault, range, valuesIn } from "./chains.ts";
 
 /** Revisions 8 to 29 in one segment each, of which 8 to 17 can be merged. */
 async function inMemory(last = 29) {

@@ -2,14 +2,14 @@ import { execFileSync } from "node:child_process";
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from "vitest";
-import { snapshotAt } from "../../src/data/archive/snapshot-at.js";
-import { compareWithManifest } from "../../src/data/backup/proof.js";
-import { op } from "../../src/adapters/etcd/keys/txn.js";
-import { etcdFolder } from "../support/etcd-binaries.js";
-import { onVersion } from "../support/matrix.js";
-import { smallDisk } from "../support/small-disk.js";
-import { until } from "../support/until.js";
-import { archivedCluster, rangeAt, type ArchivedCluster } from "./archived-cluster.js";
+import { snapshotAt } from "../../src/data/archive/snapshot-at.ts";
+import { compareWithManifest } from "../../src/data/backup/proof.ts";
+import { op } from "../../src/adapters/etcd/keys/txn.ts";
+import { etcdFolder } from "../support/etcd-binaries.ts";
+import { onVersion } from "../support/matrix.ts";
+import { smallDisk } from "../support/small-disk.ts";
+import { until } from "../support/until.ts";
+import { archivedCluster, rangeAt, type ArchivedCluster } from "./archived-cluster.ts";
 
 describe.each(onVersion("3.5.30"))("a replay of etcd %s", (version) => {
   let cluster: ArchivedCluster;

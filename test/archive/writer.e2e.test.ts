@@ -2,13 +2,13 @@ import { readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { setTimeout } from "node:timers/promises";
 import { afterAll, beforeAll, expect, it } from "vitest";
-import type { ArchiveEvent } from "../../src/data/archive/events.js";
-import { op } from "../../src/adapters/etcd/keys/txn.js";
-import { runArchive } from "../../src/jobs/archive/archive.js";
-import { backupState } from "../../src/jobs/backup/backup-state.js";
-import { takeBackup } from "../../src/jobs/backup/take-backup.js";
-import { until } from "../support/until.js";
-import { archivedCluster, rangeAt, type ArchivedCluster } from "./archived-cluster.js";
+import type { ArchiveEvent } from "../../src/data/archive/events.ts";
+import { op } from "../../src/adapters/etcd/keys/txn.ts";
+import { runArchive } from "../../src/jobs/archive/archive.ts";
+import { backupState } from "../../src/jobs/backup/backup-state.ts";
+import { takeBackup } from "../../src/jobs/backup/take-backup.ts";
+import { until } from "../support/until.ts";
+import { archivedCluster, rangeAt, type ArchivedCluster } from "./archived-cluster.ts";
 
 let cluster: ArchivedCluster;
 beforeAll(async () => {

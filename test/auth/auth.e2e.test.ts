@@ -1,9 +1,9 @@
 import { readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { healthLines } from "../cli/quorate.js";
-import { SecuredCluster } from "./secured-cluster.js";
-import { onVersion } from "../support/matrix.js";
+import { healthLines } from "../cli/quorate.ts";
+import { SecuredCluster } from "./secured-cluster.ts";
+import { onVersion } from "../support/matrix.ts";
 
 const first = "canary-7a41-first";
 const second = "canary-7a41-second";

@@ -2,11 +2,11 @@
 import { existsSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import type { TlsMaterial } from "../etcd-client/client.js";
-import { openCluster } from "../../src/adapters/etcd/grpc-cluster.js";
-import { verdictLine } from "../workload/verdict-line.js";
-import { ChangingSite, type Wanted } from "../changes/site.js";
-import { healthLines, said } from "../cli/quorate.js";
+import type { TlsMaterial } from "../etcd-client/client.ts";
+import { openCluster } from "../../src/adapters/etcd/grpc-cluster.ts";
+import { verdictLine } from "../workload/verdict-line.ts";
+import { ChangingSite, type Wanted } from "../changes/site.ts";
+import { healthLines, said } from "../cli/quorate.ts";
 
 const auth = `auth:
   roles:

@@ -1,12 +1,12 @@
 /** A member that denies its status to this user is not down, but no plan can include it. */
 import { expect, test } from "vitest";
-import { advise } from "../../src/engine/diagnosis/advice/advise.js";
-import { EtcdError, type Cluster, type Member } from "../../src/adapters/etcd/cluster.js";
-import { proveHealth } from "../../src/engine/observe/health.js";
-import { observeEndpoint } from "../../src/engine/observe/observe.js";
-import { deniedHazards } from "../../src/engine/plan/hazards/auth.js";
-import type { HazardContext } from "../../src/engine/plan/hazards.js";
-import { healthyCluster } from "../advise/healthy-cluster.js";
+import { advise } from "../../src/engine/diagnosis/advice/advise.ts";
+import { EtcdError, type Cluster, type Member } from "../../src/adapters/etcd/cluster.ts";
+import { proveHealth } from "../../src/engine/observe/health.ts";
+import { observeEndpoint } from "../../src/engine/observe/observe.ts";
+import { deniedHazards } from "../../src/engine/plan/hazards/auth.ts";
+import type { HazardContext } from "../../src/engine/plan/hazards.ts";
+import { healthyCluster } from "../advise/healthy-cluster.ts";
 
 const failing = (status: number): Member => {
   const fail = (): Promise<never> => Promise.reject(new EtcdError("status", "etcdserver: no", status));

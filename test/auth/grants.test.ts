@@ -1,6 +1,6 @@
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
-import { grantText, parseGrant, type Grant } from "../../src/cluster-file/grant.js";
+import { grantText, parseGrant, type Grant } from "../../src/cluster-file/grant.ts";
 
 test.each<[string, Grant]>([
   ["read /config", { kind: "read", key: "/config", end: "" }],

@@ -5,8 +5,8 @@ import { join } from "node:path";
 import { promisify } from "node:util";
 import { afterAll, beforeAll, expect, test, vi } from "vitest";
 import { parse } from "yaml";
-import { BrokenCluster } from "../recovery/broken-cluster.js";
-import { harm } from "../truth/catalogue/harms.js";
+import { BrokenCluster } from "../recovery/broken-cluster.ts";
+import { harm } from "../truth/catalogue/harms.ts";
 
 vi.setConfig({ testTimeout: 240_000, hookTimeout: 120_000 });
 

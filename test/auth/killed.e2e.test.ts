@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { said } from "../cli/quorate.js";
-import { SecuredCluster } from "./secured-cluster.js";
-import { everyPoint, oneOf, onVersion } from "../support/matrix.js";
+import { said } from "../cli/quorate.ts";
+import { SecuredCluster } from "./secured-cluster.ts";
+import { everyPoint, oneOf, onVersion } from "../support/matrix.ts";
 
 const auth = `auth:
   exclusive: true

@@ -2,9 +2,9 @@
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { said } from "../cli/quorate.js";
-import { HandedCluster, run } from "../export/handed-cluster.js";
-import { etcdFolder } from "../support/etcd-binaries.js";
+import { said } from "../cli/quorate.ts";
+import { HandedCluster, run } from "../export/handed-cluster.ts";
+import { etcdFolder } from "../support/etcd-binaries.ts";
 
 const cluster = new HandedCluster();
 const refusing = "auth: { enabled: true, accept-weak-roles: false }";

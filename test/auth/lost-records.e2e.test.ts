@@ -2,8 +2,8 @@
 import { cpSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { said } from "../cli/quorate.js";
-import { DatabaseCluster } from "../maintenance/database-cluster.js";
+import { said } from "../cli/quorate.ts";
+import { DatabaseCluster } from "../maintenance/database-cluster.ts";
 
 // 3.5.30 gives its status only to the role root, and 3.6.16 to any certificate.
 test.each(["3.5.30", "3.6.16"])(

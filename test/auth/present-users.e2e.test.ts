@@ -2,7 +2,7 @@
 import { execFileSync } from "node:child_process";
 import { rmSync } from "node:fs";
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from "vitest";
-import { Colleagues, type Colleague } from "../records/colleagues.js";
+import { Colleagues, type Colleague } from "../records/colleagues.ts";
 import {
   admits,
   authRevisionOf,
@@ -11,7 +11,7 @@ import {
   passwordOf,
   shareUsers,
   startWithUsers,
-} from "./team-logins.js";
+} from "./team-logins.ts";
 
 vi.setConfig({ testTimeout: 180_000, hookTimeout: 180_000 });
 

@@ -2,8 +2,8 @@
 import { cpSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { BrokenCluster } from "../recovery/broken-cluster.js";
-import { harm } from "../truth/catalogue/harms.js";
+import { BrokenCluster } from "../recovery/broken-cluster.ts";
+import { harm } from "../truth/catalogue/harms.ts";
 
 const limit = 240_000;
 const denied = /permission denied|user name is empty|authentication failed/;

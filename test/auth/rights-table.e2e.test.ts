@@ -3,10 +3,10 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { parse } from "yaml";
-import { said, type Ended } from "../cli/quorate.js";
-import { HandedCluster, run } from "../export/handed-cluster.js";
-import { etcdFolder, needNewestEtcd, newestVersions } from "../support/etcd-binaries.js";
-import { raiseAlarm, readsOnward, watchesOnward, type Holder } from "./past-roles.js";
+import { said, type Ended } from "../cli/quorate.ts";
+import { HandedCluster, run } from "../export/handed-cluster.ts";
+import { etcdFolder, needNewestEtcd, newestVersions } from "../support/etcd-binaries.ts";
+import { raiseAlarm, readsOnward, watchesOnward, type Holder } from "./past-roles.ts";
 
 needNewestEtcd();
 

@@ -1,9 +1,9 @@
 /** Two grants of a role that begin at the same key, of which etcd can change only the first in place. */
 import { expect, onTestFinished, test } from "vitest";
-import { openCluster } from "../../src/adapters/etcd/grpc-cluster.js";
-import { putRole } from "../../src/engine/steps/put-role.js";
-import type { StepContext } from "../../src/engine/steps/step.js";
-import { realEtcd } from "../support/real-etcd.js";
+import { openCluster } from "../../src/adapters/etcd/grpc-cluster.ts";
+import { putRole } from "../../src/engine/steps/put-role.ts";
+import type { StepContext } from "../../src/engine/steps/step.ts";
+import { realEtcd } from "../support/real-etcd.ts";
 
 test("a role loses the right to write when its second grant at a key becomes read", async () => {
   const etcd = await realEtcd({ version: "3.5.30", tls: false });

@@ -2,10 +2,10 @@
 import { execFile } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { openClient, type EtcdClient } from "../etcd-client/client.js";
-import { LocalOperator, said, type Ended } from "../cli/quorate.js";
-import { etcdFolder } from "../support/etcd-binaries.js";
-import { acceptingWeakRoles } from "../support/weak-roles.js";
+import { openClient, type EtcdClient } from "../etcd-client/client.ts";
+import { LocalOperator, said, type Ended } from "../cli/quorate.ts";
+import { etcdFolder } from "../support/etcd-binaries.ts";
+import { acceptingWeakRoles } from "../support/weak-roles.ts";
 
 export class SecuredCluster extends LocalOperator {
   #plain = "";

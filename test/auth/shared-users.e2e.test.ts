@@ -2,9 +2,9 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test, vi } from "vitest";
-import { wordsOfFlags } from "../../src/base/errors/advice.js";
-import { Colleagues } from "../records/colleagues.js";
-import { admits, exportedLogin, passwordOf, shareUsers, startWithUsers, type Login } from "./team-logins.js";
+import { wordsOfFlags } from "../../src/base/errors/advice.ts";
+import { Colleagues } from "../records/colleagues.ts";
+import { admits, exportedLogin, passwordOf, shareUsers, startWithUsers, type Login } from "./team-logins.ts";
 
 vi.setConfig({ testTimeout: 180_000, hookTimeout: 180_000 });
 

@@ -1,13 +1,13 @@
 import { copyFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import type { Member } from "../../src/adapters/etcd/cluster.js";
-import { authBuckets } from "../../src/adapters/etcd/database/auth-data.js";
-import { patchBoltFile } from "../../src/adapters/etcd/database/bolt-patch.js";
-import { setAppliedIndex, writeEmptyDatabase } from "../../src/data/salvage/data-folder.js";
-import type { MemberFiles } from "../../src/data/salvage/member-files.js";
-import { usersOfServing } from "../../src/data/salvage/stored-users.js";
-import { testFolder } from "../pki/test-folder.js";
+import type { Member } from "../../src/adapters/etcd/cluster.ts";
+import { authBuckets } from "../../src/adapters/etcd/database/auth-data.ts";
+import { patchBoltFile } from "../../src/adapters/etcd/database/bolt-patch.ts";
+import { setAppliedIndex, writeEmptyDatabase } from "../../src/data/salvage/data-folder.ts";
+import type { MemberFiles } from "../../src/data/salvage/member-files.ts";
+import { usersOfServing } from "../../src/data/salvage/stored-users.ts";
+import { testFolder } from "../pki/test-folder.ts";
 
 test("the users of a large database are read from its disk, unless that lacks applied entries", async () => {
   const database = join(testFolder(), "db");

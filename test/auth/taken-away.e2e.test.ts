@@ -4,9 +4,9 @@ import { once } from "node:events";
 import { appendFileSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
-import { said } from "../cli/quorate.js";
-import { DatabaseCluster } from "../maintenance/database-cluster.js";
-import { etcdFolder } from "../support/etcd-binaries.js";
+import { said } from "../cli/quorate.ts";
+import { DatabaseCluster } from "../maintenance/database-cluster.ts";
+import { etcdFolder } from "../support/etcd-binaries.ts";
 
 const version = "3.5.30";
 const members = ["etcd-0", "etcd-1", "etcd-2"];

@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect } from "vitest";
 import { parse } from "yaml";
-import type { Colleague, Colleagues } from "../records/colleagues.js";
+import type { Colleague, Colleagues } from "../records/colleagues.ts";
 
 export interface Login {
   readonly username: string;

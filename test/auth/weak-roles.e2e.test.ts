@@ -3,11 +3,11 @@ import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, onTestFinished, test } from "vitest";
-import { hazardsOf } from "../../src/base/versions/hazards.js";
-import { hasWeakRoles } from "../../src/base/versions/weak-roles.js";
-import { everyVersion, needNewestEtcd, newestVersions } from "../support/etcd-binaries.js";
-import { realEtcd, type RealEtcd } from "../support/real-etcd.js";
-import { readsByGateway, readsOnward, watchesOnward, type Holder } from "./past-roles.js";
+import { hazardsOf } from "../../src/base/versions/hazards.ts";
+import { hasWeakRoles } from "../../src/base/versions/weak-roles.ts";
+import { everyVersion, needNewestEtcd, newestVersions } from "../support/etcd-binaries.ts";
+import { realEtcd, type RealEtcd } from "../support/real-etcd.ts";
+import { readsByGateway, readsOnward, watchesOnward, type Holder } from "./past-roles.ts";
 
 needNewestEtcd();
 

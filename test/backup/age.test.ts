@@ -5,12 +5,12 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { Decrypter, generateHybridIdentity, identityToRecipient } from "age-encryption";
 import { expect, test } from "vitest";
-import { decrypted } from "../../src/data/backup/age-payload.js";
-import { readPart, writePart } from "../../src/data/backup/parts.js";
-import { writeSigned } from "../../src/data/backup/signed.js";
-import { wholeOf } from "../../src/adapters/vault/whole.js";
-import { needProgram } from "../support/programs.js";
-import { storeWith, testFolder } from "./stores.js";
+import { decrypted } from "../../src/data/backup/age-payload.ts";
+import { readPart, writePart } from "../../src/data/backup/parts.ts";
+import { writeSigned } from "../../src/data/backup/signed.ts";
+import { wholeOf } from "../../src/adapters/vault/whole.ts";
+import { needProgram } from "../support/programs.ts";
+import { storeWith, testFolder } from "./stores.ts";
 
 const [age, keygen] = [needProgram("age"), needProgram("age-keygen")];
 const sh = (script: string, input: Buffer | string = ""): Buffer =>

@@ -3,13 +3,13 @@ import { appendFileSync, copyFileSync, existsSync, readFileSync, rmSync, truncat
 import { join } from "node:path";
 import { gzipSync } from "node:zlib";
 import { expect, test } from "vitest";
-import { folderOf, manifestOf, proofOf } from "../../src/data/backup/names.js";
-import { noteStored } from "../../src/data/backup/notes.js";
-import { readCatalogue } from "../../src/data/backup/catalogue.js";
-import { chooseBackup } from "../../src/data/backup/choose.js";
-import { fetchSnapshot } from "../../src/data/backup/fetch.js";
-import { flipByte } from "./site.js";
-import { putBackup, storeWith } from "./stores.js";
+import { folderOf, manifestOf, proofOf } from "../../src/data/backup/names.ts";
+import { noteStored } from "../../src/data/backup/notes.ts";
+import { readCatalogue } from "../../src/data/backup/catalogue.ts";
+import { chooseBackup } from "../../src/data/backup/choose.ts";
+import { fetchSnapshot } from "../../src/data/backup/fetch.ts";
+import { flipByte } from "./site.ts";
+import { putBackup, storeWith } from "./stores.ts";
 
 const edit = (from: string | RegExp, to: string) => (path: string) =>
   writeFileSync(path, readFileSync(path, "utf8").replace(from, to));

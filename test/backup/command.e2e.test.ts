@@ -7,8 +7,8 @@ import { readlink } from "node:fs/promises";
 import { generateX25519Identity, identityToRecipient } from "age-encryption";
 import { afterAll, expect, test } from "vitest";
 import { parse, parseAllDocuments } from "yaml";
-import { until } from "../support/until.js";
-import { BackupSite } from "./site.js";
+import { until } from "../support/until.ts";
+import { BackupSite } from "./site.ts";
 
 const site = await BackupSite.start();
 afterAll(() => site.remove());

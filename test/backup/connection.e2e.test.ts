@@ -2,10 +2,10 @@
 import { generateKeyPairSync } from "node:crypto";
 import { existsSync, mkdirSync, writeFileSync } from "node:fs";
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
-import { etcdFolder } from "../support/etcd-binaries.js";
-import { realEtcd, type RealEtcd } from "../support/real-etcd.js";
-import { tcpProxy } from "../support/tcp-proxy.js";
-import { Desk, endpointOf, idOf } from "./desk.js";
+import { etcdFolder } from "../support/etcd-binaries.ts";
+import { realEtcd, type RealEtcd } from "../support/real-etcd.ts";
+import { tcpProxy } from "../support/tcp-proxy.ts";
+import { Desk, endpointOf, idOf } from "./desk.ts";
 
 const version = "3.5.30";
 let single: RealEtcd;

@@ -2,21 +2,21 @@
 import { spawnSync } from "node:child_process";
 import { existsSync, readdirSync, statSync, truncateSync } from "node:fs";
 import { expect, onTestFinished, test, vi } from "vitest";
-import type { Vault } from "../../src/adapters/vault/vault.js";
-import { QuorateError } from "../../src/base/errors/errors.js";
-import { noteStored, unfilled } from "../../src/data/backup/notes.js";
-import { readCatalogue } from "../../src/data/backup/catalogue.js";
-import { pruneBackups, pruneAhead, reasonsByBackup } from "../../src/jobs/backup/prune-backups.js";
-import { openWorld } from "../../src/world/open.js";
-import { openCluster } from "../../src/jobs/watch/open-cluster.js";
-import { dueCopies } from "../../src/serve/monitor/runs/backup-tasks.js";
-import { copyRound } from "../../src/jobs/backup/due-copies.js";
-import { backupState } from "../../src/jobs/backup/backup-state.js";
-import { copyInto, fillLocations } from "../../src/jobs/backup/copy-backups.js";
-import { changePin } from "../../src/jobs/backup/pin-backup.js";
-import { timelinesOf } from "../../src/jobs/watch/timeline.js";
-import { flipByte } from "./site.js";
-import { putBackup, specWith, storeWith } from "./stores.js";
+import type { Vault } from "../../src/adapters/vault/vault.ts";
+import { QuorateError } from "../../src/base/errors/errors.ts";
+import { noteStored, unfilled } from "../../src/data/backup/notes.ts";
+import { readCatalogue } from "../../src/data/backup/catalogue.ts";
+import { pruneBackups, pruneAhead, reasonsByBackup } from "../../src/jobs/backup/prune-backups.ts";
+import { openWorld } from "../../src/world/open.ts";
+import { openCluster } from "../../src/jobs/watch/open-cluster.ts";
+import { dueCopies } from "../../src/serve/monitor/runs/backup-tasks.ts";
+import { copyRound } from "../../src/jobs/backup/due-copies.ts";
+import { backupState } from "../../src/jobs/backup/backup-state.ts";
+import { copyInto, fillLocations } from "../../src/jobs/backup/copy-backups.ts";
+import { changePin } from "../../src/jobs/backup/pin-backup.ts";
+import { timelinesOf } from "../../src/jobs/watch/timeline.ts";
+import { flipByte } from "./site.ts";
+import { putBackup, specWith, storeWith } from "./stores.ts";
 
 /** Daily backups in all locations but the last. */
 async function lacking(count: number, backup: object = { to: ["a", "b"] }) {

@@ -2,12 +2,12 @@
 import { mkdirSync, readdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect } from "vitest";
-import type { BackupRow } from "../../src/data/backup/rows.js";
-import { quorate } from "../cli/memory-terminal.js";
-import { demandDescribed } from "../cli/output.js";
-import { etcdFolder } from "../support/etcd-binaries.js";
-import type { RealEtcd } from "../support/real-etcd.js";
-import { testFolder } from "./stores.js";
+import type { BackupRow } from "../../src/data/backup/rows.ts";
+import { quorate } from "../cli/memory-terminal.ts";
+import { demandDescribed } from "../cli/output.ts";
+import { etcdFolder } from "../support/etcd-binaries.ts";
+import type { RealEtcd } from "../support/real-etcd.ts";
+import { testFolder } from "./stores.ts";
 
 export const endpointOf = ({ members }: RealEtcd, index = 0): string => new URL(members[index]?.clientUrl ?? "").host;
 

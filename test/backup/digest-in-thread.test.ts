@@ -1,6 +1,6 @@
 import { createHash, randomBytes } from "node:crypto";
 import { expect, test } from "vitest";
-import { digestedInThread } from "../../src/data/backup/digest-in-thread.js";
+import { digestedInThread } from "../../src/data/backup/digest-in-thread.ts";
 
 const mebibyte = 1 << 20;
 

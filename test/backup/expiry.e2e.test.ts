@@ -1,10 +1,10 @@
 /** Leases run in the throw-away etcd of a proof, and may end before its first request. */
 import { expect, onTestFinished, test } from "vitest";
-import { compareWithManifest } from "../../src/data/backup/proof.js";
-import { fetchSnapshot } from "../../src/data/backup/fetch.js";
-import { takeBackup } from "../../src/jobs/backup/take-backup.js";
-import { onVersion } from "../support/matrix.js";
-import { BackupSite } from "./site.js";
+import { compareWithManifest } from "../../src/data/backup/proof.ts";
+import { fetchSnapshot } from "../../src/data/backup/fetch.ts";
+import { takeBackup } from "../../src/jobs/backup/take-backup.ts";
+import { onVersion } from "../support/matrix.ts";
+import { BackupSite } from "./site.ts";
 
 test.each(onVersion("3.7.3"))("etcd %s: only an expired lease may change a proof's keys", async (version) => {
   const site = await BackupSite.start(version);

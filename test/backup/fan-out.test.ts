@@ -1,11 +1,11 @@
 import { setTimeout as pause } from "node:timers/promises";
 import { expect, test } from "vitest";
-import { fanOut } from "../../src/data/backup/fan-out.js";
-import type { Vault } from "../../src/adapters/vault/vault.js";
-import { QuorateError } from "../../src/base/errors/errors.js";
-import { folderVault } from "../../src/adapters/vault/folder-vault.js";
-import { guarded } from "../../src/adapters/vault/guarded-vault.js";
-import { storeWith } from "./stores.js";
+import { fanOut } from "../../src/data/backup/fan-out.ts";
+import type { Vault } from "../../src/adapters/vault/vault.ts";
+import { QuorateError } from "../../src/base/errors/errors.ts";
+import { folderVault } from "../../src/adapters/vault/folder-vault.ts";
+import { guarded } from "../../src/adapters/vault/guarded-vault.ts";
+import { storeWith } from "./stores.ts";
 
 test.each([false, true])(
   "a hanging vault holds back the source until it is given up; the source fails: %s",

@@ -5,9 +5,9 @@ import { createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
-import { onFreePort } from "../../src/data/backup/free-port.js";
-import { tethered } from "../../src/data/backup/tethered.js";
-import { etcdFolder } from "../support/etcd-binaries.js";
+import { onFreePort } from "../../src/data/backup/free-port.ts";
+import { tethered } from "../../src/data/backup/tethered.ts";
+import { etcdFolder } from "../support/etcd-binaries.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "quorate-port-"));
 afterAll(() => rmSync(folder, { recursive: true }));

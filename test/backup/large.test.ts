@@ -6,13 +6,13 @@ import { join } from "node:path";
 import { buffer } from "node:stream/consumers";
 import { gunzipSync } from "node:zlib";
 import { expect, onTestFinished, test } from "vitest";
-import { writeBoltFile } from "../../src/adapters/etcd/database/bolt-writer.js";
-import { revisionKey } from "../../src/adapters/etcd/database/mvcc.js";
-import { appendDigest } from "../../src/adapters/etcd/database/snapshot-writer.js";
-import { KeyValue } from "../../src/adapters/etcd/proto/kv.js";
-import { blocksOf } from "../../src/data/backup/blocks.js";
-import { gzipped } from "../../src/data/backup/gzip.js";
-import { openSnapshot } from "../../src/jobs/open-snapshot.js";
+import { writeBoltFile } from "../../src/adapters/etcd/database/bolt-writer.ts";
+import { revisionKey } from "../../src/adapters/etcd/database/mvcc.ts";
+import { appendDigest } from "../../src/adapters/etcd/database/snapshot-writer.ts";
+import { KeyValue } from "../../src/adapters/etcd/proto/kv.ts";
+import { blocksOf } from "../../src/data/backup/blocks.ts";
+import { gzipped } from "../../src/data/backup/gzip.ts";
+import { openSnapshot } from "../../src/jobs/open-snapshot.ts";
 
 const mebibyte = 2 ** 20;
 

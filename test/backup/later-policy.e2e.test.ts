@@ -4,9 +4,9 @@ import { globSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { generateHybridIdentity, generateX25519Identity, identityToRecipient } from "age-encryption";
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { Colleagues, type Colleague } from "../records/colleagues.js";
-import { etcdFolder } from "../support/etcd-binaries.js";
-import { needProgram } from "../support/programs.js";
+import { Colleagues, type Colleague } from "../records/colleagues.ts";
+import { etcdFolder } from "../support/etcd-binaries.ts";
+import { needProgram } from "../support/programs.ts";
 
 const age = needProgram("age");
 const team = new Colleagues("3.5.30");

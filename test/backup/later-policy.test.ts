@@ -1,6 +1,6 @@
 /** For whom a backup is encrypted, after other machines have decided otherwise. */
 import { expect, it } from "vitest";
-import { choosePolicy, type LaterPolicy } from "../../src/data/backup/policy.js";
+import { choosePolicy, type LaterPolicy } from "../../src/data/backup/policy.ts";
 
 const later = (recipients: string[], more: Partial<LaterPolicy> = {}): LaterPolicy => ({
   source: "the last backup",

@@ -1,11 +1,11 @@
 /** Backups that would be lost together with the members, or with one disk. */
 import { expect, test } from "vitest";
-import type { Spec } from "../../src/cluster-file/spec.js";
-import { parseVault } from "../../src/cluster-file/vault-url.js";
-import { adviseOnStorage } from "../../src/engine/diagnosis/advice/backup-storage.js";
-import { placeOfLocation } from "../../src/jobs/advise/storage-advice.js";
-import { exampleMember, exampleSpec } from "../pki/example-spec.js";
-import { testFolder } from "../pki/test-folder.js";
+import type { Spec } from "../../src/cluster-file/spec.ts";
+import { parseVault } from "../../src/cluster-file/vault-url.ts";
+import { adviseOnStorage } from "../../src/engine/diagnosis/advice/backup-storage.ts";
+import { placeOfLocation } from "../../src/jobs/advise/storage-advice.ts";
+import { exampleMember, exampleSpec } from "../pki/example-spec.ts";
+import { testFolder } from "../pki/test-folder.ts";
 
 async function adviceFor(spec: Spec, urls: readonly string[]): Promise<string[]> {
   const locations = urls.map((url) => parseVault(url, () => testFolder())).filter((one) => typeof one !== "string");

@@ -1,10 +1,10 @@
 /** A backup has the data of the majority, or says that it may not. Each test goes on with the cluster of the last. */
 import { afterAll, beforeAll, expect, test } from "vitest";
-import type { BackupState } from "../../src/index.js";
-import { said } from "../cli/quorate.js";
-import { AlarmType } from "../etcd-client/client.js";
-import { DatabaseCluster } from "../maintenance/database-cluster.js";
-import { until } from "../support/until.js";
+import type { BackupState } from "../../src/index.ts";
+import { said } from "../cli/quorate.ts";
+import { AlarmType } from "../etcd-client/client.ts";
+import { DatabaseCluster } from "../maintenance/database-cluster.ts";
+import { until } from "../support/until.ts";
 
 const cluster = new DatabaseCluster("3.5.30");
 

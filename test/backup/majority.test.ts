@@ -1,10 +1,10 @@
 /** Which members may be the source of a backup, by what they answer. */
 import { expect, onTestFinished, test, vi } from "vitest";
-import { majorityAmong } from "../../src/data/backup/majority.js";
-import { askMembers } from "../../src/data/backup/source.js";
-import { lastResorts } from "../../src/jobs/backup/choose-copy.js";
-import { EtcdError, type Member } from "../../src/adapters/etcd/cluster.js";
-import { compareSources, hasMajorityReached } from "../../src/jobs/backup/compare-sources.js";
+import { majorityAmong } from "../../src/data/backup/majority.ts";
+import { askMembers } from "../../src/data/backup/source.ts";
+import { lastResorts } from "../../src/jobs/backup/choose-copy.ts";
+import { EtcdError, type Member } from "../../src/adapters/etcd/cluster.ts";
+import { compareSources, hasMajorityReached } from "../../src/jobs/backup/compare-sources.ts";
 
 /** In place of a hash: the member does not answer that request. */
 const never = -1;

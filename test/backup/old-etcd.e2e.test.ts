@@ -2,11 +2,11 @@
 import { execFileSync } from "node:child_process";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { etcdFolder } from "../support/etcd-binaries.js";
-import { freePorts } from "../support/free-ports.js";
-import { needOldEtcd } from "../support/old-etcd.js";
-import { realEtcd, type RealEtcd } from "../support/real-etcd.js";
-import { Desk, endpointOf } from "./desk.js";
+import { etcdFolder } from "../support/etcd-binaries.ts";
+import { freePorts } from "../support/free-ports.ts";
+import { needOldEtcd } from "../support/old-etcd.ts";
+import { realEtcd, type RealEtcd } from "../support/real-etcd.ts";
+import { Desk, endpointOf } from "./desk.ts";
 
 const [oldest = "", ...later] = needOldEtcd();
 const prover = "3.4.23";

@@ -1,15 +1,15 @@
 /** A workload has another key on each host, and its backups may be carried to the next one. */
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { clusterFolder } from "../../src/base/files/user-state-folder.js";
-import { connectionTo } from "../../src/cluster-file/connection-to.js";
-import { readCatalogue } from "../../src/data/backup/catalogue.js";
-import { chooseBackup } from "../../src/data/backup/choose.js";
-import { workloadStoreOf } from "../../src/data/backup/open-store.js";
-import { isOfOtherCluster } from "../../src/data/backup/owner.js";
-import { backupState } from "../../src/jobs/backup/backup-state.js";
-import { clock } from "../../src/world/real-clock.js";
-import { putBackup, storeWith, testFolder } from "./stores.js";
+import { clusterFolder } from "../../src/base/files/user-state-folder.ts";
+import { connectionTo } from "../../src/cluster-file/connection-to.ts";
+import { readCatalogue } from "../../src/data/backup/catalogue.ts";
+import { chooseBackup } from "../../src/data/backup/choose.ts";
+import { workloadStoreOf } from "../../src/data/backup/open-store.ts";
+import { isOfOtherCluster } from "../../src/data/backup/owner.ts";
+import { backupState } from "../../src/jobs/backup/backup-state.ts";
+import { clock } from "../../src/world/real-clock.ts";
+import { putBackup, storeWith, testFolder } from "./stores.ts";
 
 function storeOf(key: string, home: string, from?: string[]) {
   const env = { HOME: home };

@@ -1,16 +1,16 @@
 /** The store of a cluster without a cluster file, whose ID may change or be unknown. */
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { QuorateError } from "../../src/base/errors/errors.js";
-import { connectionTo } from "../../src/cluster-file/connection-to.js";
-import { readCatalogue } from "../../src/data/backup/catalogue.js";
-import { chooseBackup } from "../../src/data/backup/choose.js";
-import { followingStore } from "../../src/data/backup/following-store.js";
-import { connectionStoreOf, forCluster } from "../../src/data/backup/open-store.js";
-import { demandSameCluster } from "../../src/data/backup/owner.js";
-import type { Connected, Store } from "../../src/data/backup/store.js";
-import { pruneBackups } from "../../src/jobs/backup/prune-backups.js";
-import { putBackup, testFolder } from "./stores.js";
+import { QuorateError } from "../../src/base/errors/errors.ts";
+import { connectionTo } from "../../src/cluster-file/connection-to.ts";
+import { readCatalogue } from "../../src/data/backup/catalogue.ts";
+import { chooseBackup } from "../../src/data/backup/choose.ts";
+import { followingStore } from "../../src/data/backup/following-store.ts";
+import { connectionStoreOf, forCluster } from "../../src/data/backup/open-store.ts";
+import { demandSameCluster } from "../../src/data/backup/owner.ts";
+import type { Connected, Store } from "../../src/data/backup/store.ts";
+import { pruneBackups } from "../../src/jobs/backup/prune-backups.ts";
+import { putBackup, testFolder } from "./stores.ts";
 
 const connection = connectionTo({ endpoints: ["127.0.0.1:1"] });
 const silence = new QuorateError("E_NOT_SERVING", "no answer");

@@ -2,11 +2,11 @@
 import { execFileSync } from "node:child_process";
 import { readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { afterAll, expect, onTestFinished, test } from "vitest";
-import { openWorld } from "../../src/world/open.js";
-import { said } from "../cli/quorate.js";
-import { startReceiver } from "../monitor/receiver.js";
-import { eventually, startMonitor } from "../monitor/started.js";
-import { BackupSite } from "./site.js";
+import { openWorld } from "../../src/world/open.ts";
+import { said } from "../cli/quorate.ts";
+import { startReceiver } from "../monitor/receiver.ts";
+import { eventually, startMonitor } from "../monitor/started.ts";
+import { BackupSite } from "./site.ts";
 
 const site = await BackupSite.start();
 afterAll(() => site.remove());

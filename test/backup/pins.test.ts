@@ -1,11 +1,11 @@
 /** Pins and their labels. */
 import { readdirSync, writeFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { readCatalogue } from "../../src/data/backup/catalogue.js";
-import { chooseBackup } from "../../src/data/backup/choose.js";
-import { pruneBackups } from "../../src/jobs/backup/prune-backups.js";
-import { changePin } from "../../src/jobs/backup/pin-backup.js";
-import { putBackup, storeWith } from "./stores.js";
+import { readCatalogue } from "../../src/data/backup/catalogue.ts";
+import { chooseBackup } from "../../src/data/backup/choose.ts";
+import { pruneBackups } from "../../src/jobs/backup/prune-backups.ts";
+import { changePin } from "../../src/jobs/backup/pin-backup.ts";
+import { putBackup, storeWith } from "./stores.ts";
 
 async function threeBackups() {
   const site = await storeWith({ to: ["a", "b"], keep: { last: 1 } });

@@ -1,11 +1,11 @@
 import { utimesSync } from "node:fs";
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
-import { newName, numberOf } from "../../src/data/backup/names.js";
-import { reasonsToKeep, type RestorePoint } from "../../src/data/backup/retention.js";
-import type { Keep } from "../../src/cluster-file/backup-spec.js";
-import { pruneBackups } from "../../src/jobs/backup/prune-backups.js";
-import { putBackup, storeWith } from "./stores.js";
+import { newName, numberOf } from "../../src/data/backup/names.ts";
+import { reasonsToKeep, type RestorePoint } from "../../src/data/backup/retention.ts";
+import type { Keep } from "../../src/cluster-file/backup-spec.ts";
+import { pruneBackups } from "../../src/jobs/backup/prune-backups.ts";
+import { putBackup, storeWith } from "./stores.ts";
 
 const kept = (points: readonly RestorePoint[], keep: Keep): RestorePoint[] =>
   points.filter(({ name }) => reasonsToKeep(points, keep).get(name)?.length !== 0);

@@ -3,10 +3,10 @@ import { existsSync, readdirSync, readFileSync, utimesSync, writeFileSync } from
 import { basename, dirname, join } from "node:path";
 import { Decrypter, generateX25519Identity, identityToRecipient } from "age-encryption";
 import { afterAll, beforeAll, expect, it } from "vitest";
-import type { Advice } from "../../src/engine/diagnosis/advice/advice.js";
-import { quorate } from "../cli/memory-terminal.js";
-import { realEtcd, type RealEtcd } from "../support/real-etcd.js";
-import { Desk, endpointOf } from "./desk.js";
+import type { Advice } from "../../src/engine/diagnosis/advice/advice.ts";
+import { quorate } from "../cli/memory-terminal.ts";
+import { realEtcd, type RealEtcd } from "../support/real-etcd.ts";
+import { Desk, endpointOf } from "./desk.ts";
 
 const version = "3.5.30";
 const secret = "a value that nobody else may read";

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { stateOf } from "../../src/data/backup/state.js";
-import { readCatalogue } from "../../src/data/backup/catalogue.js";
-import { putBackup, specWith, storeWith } from "./stores.js";
+import { stateOf } from "../../src/data/backup/state.ts";
+import { readCatalogue } from "../../src/data/backup/catalogue.ts";
+import { putBackup, specWith, storeWith } from "./stores.ts";
 
 const at = Date.parse("2026-03-02T10:00:00Z");
 

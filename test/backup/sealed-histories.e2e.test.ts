@@ -3,9 +3,9 @@ import { readdirSync, readFileSync, utimesSync, writeFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { generateX25519Identity, identityToRecipient } from "age-encryption";
 import { expect, it, onTestFinished } from "vitest";
-import { quorate } from "../cli/memory-terminal.js";
-import { realEtcd, type RealEtcd } from "../support/real-etcd.js";
-import { Desk, endpointOf } from "./desk.js";
+import { quorate } from "../cli/memory-terminal.ts";
+import { realEtcd, type RealEtcd } from "../support/real-etcd.ts";
+import { Desk, endpointOf } from "./desk.ts";
 
 const version = "3.5.30";
 const secret = "a value that nobody else may read";

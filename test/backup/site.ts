@@ -2,11 +2,11 @@
 import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect } from "vitest";
-import type { Member } from "../../src/adapters/etcd/cluster.js";
-import { loadSpec, openWorld, type BackupState, type Spec, type World } from "../../src/index.js";
-import { LocalOperator, said, type Ended } from "../cli/quorate.js";
-import { etcdFolder } from "../support/etcd-binaries.js";
-import { freePorts } from "../support/free-ports.js";
+import type { Member } from "../../src/adapters/etcd/cluster.ts";
+import { loadSpec, openWorld, type BackupState, type Spec, type World } from "../../src/index.ts";
+import { LocalOperator, said, type Ended } from "../cli/quorate.ts";
+import { etcdFolder } from "../support/etcd-binaries.ts";
+import { freePorts } from "../support/free-ports.ts";
 
 export class BackupSite extends LocalOperator {
   #file = {};

@@ -1,9 +1,9 @@
 /** A member that is slow is not down. */
 import { expect, test } from "vitest";
-import { EtcdError, type Member } from "../../src/adapters/etcd/cluster.js";
-import { majorityAmong } from "../../src/data/backup/majority.js";
-import { askMembers } from "../../src/data/backup/source.js";
-import { hasMajorityReached } from "../../src/jobs/backup/compare-sources.js";
+import { EtcdError, type Member } from "../../src/adapters/etcd/cluster.ts";
+import { majorityAmong } from "../../src/data/backup/majority.ts";
+import { askMembers } from "../../src/data/backup/source.ts";
+import { hasMajorityReached } from "../../src/jobs/backup/compare-sources.ts";
 
 /** One member, whose reads take as many milliseconds as `pace` says. */
 function candidate(pace: { readMs: number }, leaderId = "1") {

@@ -2,15 +2,15 @@
 import { randomBytes } from "node:crypto";
 import { readdirSync } from "node:fs";
 import { afterAll, expect, test } from "vitest";
-import { EtcdError, type Member } from "../../src/adapters/etcd/cluster.js";
-import { readContext } from "../../src/data/backup/fetch.js";
-import { backupRound } from "../../src/jobs/backup/backup.js";
-import { backupState } from "../../src/jobs/backup/backup-state.js";
-import { takeBackup } from "../../src/jobs/backup/take-backup.js";
-import { verifyBackup } from "../../src/jobs/backup/verify-backup.js";
-import type { World } from "../../src/world/world.js";
-import { until } from "../support/until.js";
-import { BackupSite } from "./site.js";
+import { EtcdError, type Member } from "../../src/adapters/etcd/cluster.ts";
+import { readContext } from "../../src/data/backup/fetch.ts";
+import { backupRound } from "../../src/jobs/backup/backup.ts";
+import { backupState } from "../../src/jobs/backup/backup-state.ts";
+import { takeBackup } from "../../src/jobs/backup/take-backup.ts";
+import { verifyBackup } from "../../src/jobs/backup/verify-backup.ts";
+import type { World } from "../../src/world/world.ts";
+import { until } from "../support/until.ts";
+import { BackupSite } from "./site.ts";
 
 const site = await BackupSite.start("3.5.30", {
   etcd: { version: "3.5.30", settings: { "quota-backend-bytes": "16MiB" } },

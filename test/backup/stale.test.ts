@@ -1,11 +1,11 @@
 /** A copy of `--allow-stale` is listed, but stands in for a backup nowhere. */
 import { expect, test } from "vitest";
-import { numberOf } from "../../src/data/backup/names.js";
-import { readCatalogue } from "../../src/data/backup/catalogue.js";
-import { chooseBackup } from "../../src/data/backup/choose.js";
-import { backupState } from "../../src/jobs/backup/backup-state.js";
-import { pruneBackups } from "../../src/jobs/backup/prune-backups.js";
-import { putBackup, storeWith } from "./stores.js";
+import { numberOf } from "../../src/data/backup/names.ts";
+import { readCatalogue } from "../../src/data/backup/catalogue.ts";
+import { chooseBackup } from "../../src/data/backup/choose.ts";
+import { backupState } from "../../src/jobs/backup/backup-state.ts";
+import { pruneBackups } from "../../src/jobs/backup/prune-backups.ts";
+import { putBackup, storeWith } from "./stores.ts";
 
 test("it is chosen only by its name", async () => {
   const { store } = await storeWith();

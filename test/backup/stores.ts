@@ -3,13 +3,13 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { onTestFinished } from "vitest";
-import { folderOf, manifestOf, newName, proofOf } from "../../src/data/backup/names.js";
-import { writePart } from "../../src/data/backup/parts.js";
-import { writeSigned } from "../../src/data/backup/signed.js";
-import type { Vault } from "../../src/adapters/vault/vault.js";
-import { parseSpec } from "../../src/cluster-file/load.js";
-import type { Store, StoreOptions } from "../../src/data/backup/store.js";
-import { openBackups } from "../../src/world/open-backups.js";
+import { folderOf, manifestOf, newName, proofOf } from "../../src/data/backup/names.ts";
+import { writePart } from "../../src/data/backup/parts.ts";
+import { writeSigned } from "../../src/data/backup/signed.ts";
+import type { Vault } from "../../src/adapters/vault/vault.ts";
+import { parseSpec } from "../../src/cluster-file/load.ts";
+import type { Store, StoreOptions } from "../../src/data/backup/store.ts";
+import { openBackups } from "../../src/world/open-backups.ts";
 
 export function testFolder(): string {
   const folder = mkdtempSync(join(tmpdir(), "quorate-store-"));

@@ -2,8 +2,8 @@
 import { generateKeyPairSync } from "node:crypto";
 import { cpSync, mkdtempSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { expect, onTestFinished, test } from "vitest";
-import { realEtcd, type RealEtcd } from "../support/real-etcd.js";
-import { Desk, endpointOf } from "./desk.js";
+import { realEtcd, type RealEtcd } from "../support/real-etcd.ts";
+import { Desk, endpointOf } from "./desk.ts";
 
 const version = "3.6.16";
 

@@ -1,12 +1,12 @@
 /** A cluster without a cluster file, whose last backup went to a location that only a flag has named. */
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { readCatalogue } from "../../src/data/backup/catalogue.js";
-import { chooseBackup } from "../../src/data/backup/choose.js";
-import { noteLastTaken } from "../../src/data/backup/last-taken.js";
-import type { Store } from "../../src/data/backup/store.js";
-import { laterElsewhereNotes } from "../../src/data/backup/taken-elsewhere.js";
-import { putBackup, storeWith, testFolder } from "./stores.js";
+import { readCatalogue } from "../../src/data/backup/catalogue.ts";
+import { chooseBackup } from "../../src/data/backup/choose.ts";
+import { noteLastTaken } from "../../src/data/backup/last-taken.ts";
+import type { Store } from "../../src/data/backup/store.ts";
+import { laterElsewhereNotes } from "../../src/data/backup/taken-elsewhere.ts";
+import { putBackup, storeWith, testFolder } from "./stores.ts";
 
 const earlier = "2026-01-01T00:00:00.000Z";
 const later = "2026-01-02T00:00:00.000Z";

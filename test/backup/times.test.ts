@@ -1,12 +1,12 @@
 /** `backup.at` and `backup.zone`. */
 import { describe, expect, test } from "vitest";
-import { scheduleOf } from "../../src/data/backup/schedule.js";
-import { stateOf } from "../../src/data/backup/state.js";
-import { parseSpec } from "../../src/cluster-file/load.js";
-import { readCatalogue } from "../../src/data/backup/catalogue.js";
-import { pruneBackups } from "../../src/jobs/backup/prune-backups.js";
-import { dueAt } from "../../src/serve/monitor/schedule/due.js";
-import { putBackup, specWith, storeWith } from "./stores.js";
+import { scheduleOf } from "../../src/data/backup/schedule.ts";
+import { stateOf } from "../../src/data/backup/state.ts";
+import { parseSpec } from "../../src/cluster-file/load.ts";
+import { readCatalogue } from "../../src/data/backup/catalogue.ts";
+import { pruneBackups } from "../../src/jobs/backup/prune-backups.ts";
+import { dueAt } from "../../src/serve/monitor/schedule/due.ts";
+import { putBackup, specWith, storeWith } from "./stores.ts";
 
 const scheduleAt = (at: string, zone?: string) => scheduleOf(specWith({ at, zone }).backup)!;
 

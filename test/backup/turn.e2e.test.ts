@@ -1,10 +1,10 @@
 /** Several writers find at once that a backup is needed. */
 import { afterAll, expect, onTestFinished, test } from "vitest";
-import { open } from "../../src/index.js";
-import { inBackupTurn } from "../../src/jobs/backup/backup-turn.js";
-import { openWorld } from "../../src/world/open.js";
-import { eventually, startMonitor } from "../monitor/started.js";
-import { BackupSite } from "./site.js";
+import { open } from "../../src/index.ts";
+import { inBackupTurn } from "../../src/jobs/backup/backup-turn.ts";
+import { openWorld } from "../../src/world/open.ts";
+import { eventually, startMonitor } from "../monitor/started.ts";
+import { BackupSite } from "./site.ts";
 
 const site = await BackupSite.start();
 afterAll(() => site.remove());

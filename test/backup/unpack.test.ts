@@ -5,14 +5,14 @@ import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "nod
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { expect, test } from "vitest";
-import { unpackLimits } from "../../src/data/backup/unpack/extract.js";
-import { unpackSnapshot, type UnpackOptions } from "../../src/data/backup/unpack/unpack-snapshot.js";
-import { writeBoltFile } from "../../src/adapters/etcd/database/bolt-writer.js";
-import { revisionKey } from "../../src/adapters/etcd/database/mvcc.js";
-import { KeyValue } from "../../src/adapters/etcd/proto/kv.js";
-import { messageOf } from "../../src/adapters/etcd/wal/fields.js";
-import { testFolder } from "../pki/test-folder.js";
-import { segmentsOf, state } from "../recovery/sample-log.js";
+import { unpackLimits } from "../../src/data/backup/unpack/extract.ts";
+import { unpackSnapshot, type UnpackOptions } from "../../src/data/backup/unpack/unpack-snapshot.ts";
+import { writeBoltFile } from "../../src/adapters/etcd/database/bolt-writer.ts";
+import { revisionKey } from "../../src/adapters/etcd/database/mvcc.ts";
+import { KeyValue } from "../../src/adapters/etcd/proto/kv.ts";
+import { messageOf } from "../../src/adapters/etcd/wal/fields.ts";
+import { testFolder } from "../pki/test-folder.ts";
+import { segmentsOf, state } from "../recovery/sample-log.ts";
 
 /** A database that has applied this many entries, each with one key. */
 async function database(index: number): Promise<Buffer> {

@@ -7,12 +7,12 @@ import { join } from "node:path";
 import { text } from "node:stream/consumers";
 import { generateX25519Identity, identityToRecipient } from "age-encryption";
 import { expect, onTestFinished, test } from "vitest";
-import { ChangingSite } from "../changes/site.js";
-import { said } from "../cli/quorate.js";
-import { etcdFolder } from "../support/etcd-binaries.js";
-import { freePorts } from "../support/free-ports.js";
-import { until } from "../support/until.js";
-import { flipByte } from "./site.js";
+import { ChangingSite } from "../changes/site.ts";
+import { said } from "../cli/quorate.ts";
+import { etcdFolder } from "../support/etcd-binaries.ts";
+import { freePorts } from "../support/free-ports.ts";
+import { until } from "../support/until.ts";
+import { flipByte } from "./site.ts";
 
 const timeouts = { "heartbeat-interval": "100ms", "election-timeout": "2s" };
 const withV2 = { ...timeouts, "enable-v2": "true" };

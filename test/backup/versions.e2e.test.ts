@@ -1,10 +1,10 @@
 /** A backup of each line of etcd is proven in every state of its database, and an archive continues it. */
 import { randomBytes } from "node:crypto";
 import { expect, onTestFinished, test } from "vitest";
-import { readContext } from "../../src/data/backup/fetch.js";
-import { takeBackup } from "../../src/jobs/backup/take-backup.js";
-import { everyVersion } from "../support/etcd-binaries.js";
-import { BackupSite } from "./site.js";
+import { readContext } from "../../src/data/backup/fetch.ts";
+import { takeBackup } from "../../src/jobs/backup/take-backup.ts";
+import { everyVersion } from "../support/etcd-binaries.ts";
+import { BackupSite } from "./site.ts";
 
 test.each(everyVersion)("etcd %s, with authentication", async (version) => {
   const site = await BackupSite.start(version, {

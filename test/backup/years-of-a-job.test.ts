@@ -1,7 +1,7 @@
 /** Years of a job that remembers nothing. The location and the key must be all that a restore needs. */
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
-import { JobModel } from "./years/job-model.js";
+import { JobModel } from "./years/job-model.ts";
 
 const numRuns = Number(process.env["QUORATE_YEARS_RUNS"] ?? 25);
 

@@ -1,8 +1,8 @@
 /** Years of backups on one location. The model judges each removal and each choice by the truth that it has made. */
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
-import { readCatalogue } from "../../src/data/backup/catalogue.js";
-import { Model, type Setting, type Stored } from "./years/model.js";
+import { readCatalogue } from "../../src/data/backup/catalogue.ts";
+import { Model, type Setting, type Stored } from "./years/model.ts";
 
 const numRuns = Number(process.env["QUORATE_YEARS_RUNS"] ?? 25);
 const dayMs = 86_400_000;

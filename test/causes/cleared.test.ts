@@ -1,13 +1,13 @@
 /** A member's last line names an obstacle, and its host shows whether that is still there. */
 import { describe, expect, test } from "vitest";
-import { diagnose } from "../../src/engine/diagnosis/diagnose.js";
-import type { ClusterEvidence } from "../../src/engine/diagnosis/evidence/cluster-evidence.js";
-import type { ReachedHost } from "../../src/engine/diagnosis/evidence/host-evidence.js";
-import { evidenceOf } from "../../src/engine/diagnosis/evidence/of-observation.js";
-import { repairFor } from "../../src/engine/diagnosis/repair.js";
-import { judgeCluster } from "../../src/engine/diagnosis/verdict/judge-cluster.js";
-import { refusing } from "./evidence.js";
-import { answersWith, type NodeChange } from "./nodes.js";
+import { diagnose } from "../../src/engine/diagnosis/diagnose.ts";
+import type { ClusterEvidence } from "../../src/engine/diagnosis/evidence/cluster-evidence.ts";
+import type { ReachedHost } from "../../src/engine/diagnosis/evidence/host-evidence.ts";
+import { evidenceOf } from "../../src/engine/diagnosis/evidence/of-observation.ts";
+import { repairFor } from "../../src/engine/diagnosis/repair.ts";
+import { judgeCluster } from "../../src/engine/diagnosis/verdict/judge-cluster.ts";
+import { refusing } from "./evidence.ts";
+import { answersWith, type NodeChange } from "./nodes.ts";
 
 const portTaken = "listen tcp 10.64.3.9:2380: bind: address already in use";
 const noAddress = "listen tcp 10.64.3.9:2380: bind: cannot assign requested address";

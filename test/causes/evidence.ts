@@ -1,9 +1,9 @@
 /** Evidence about members a, b, c… as plain values. */
-import type { Spec } from "../../src/cluster-file/spec.js";
-import type { HostObservation, Reachable, ServiceFact } from "../../src/adapters/host/host.js";
-import type { MemberStatus } from "../../src/adapters/etcd/cluster.js";
-import type { EndpointObservation } from "../../src/engine/observe/observation.js";
-import { sampleSpec } from "../fake/sample-spec.js";
+import type { Spec } from "../../src/cluster-file/spec.ts";
+import type { HostObservation, Reachable, ServiceFact } from "../../src/adapters/host/host.ts";
+import type { MemberStatus } from "../../src/adapters/etcd/cluster.ts";
+import type { EndpointObservation } from "../../src/engine/observe/observation.ts";
+import { sampleSpec } from "../fake/sample-spec.ts";
 
 export const specAt = (...addresses: string[]): Spec => {
   const spec = sampleSpec({ members: addresses.length });

@@ -1,10 +1,10 @@
 /** The files in logs/ are lines of two real members, at 127.0.0.2 and 127.0.0.3, of which the second has the fault. */
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
-import { evidenceOf, type Observed } from "../../src/engine/diagnosis/evidence/of-observation.js";
-import { explainCauses } from "../../src/engine/diagnosis/explain.js";
-import { causesIn } from "../../src/engine/diagnosis/verdict/causes.js";
-import { answering, hanging, hostWith, specAt } from "./evidence.js";
+import { evidenceOf, type Observed } from "../../src/engine/diagnosis/evidence/of-observation.ts";
+import { explainCauses } from "../../src/engine/diagnosis/explain.ts";
+import { causesIn } from "../../src/engine/diagnosis/verdict/causes.ts";
+import { answering, hanging, hostWith, specAt } from "./evidence.ts";
 
 const spec = specAt("127.0.0.2", "127.0.0.3");
 const writtenAt = Date.parse("2026-12-25T19:08:50Z");

@@ -1,18 +1,18 @@
 /** The causes on kubeadm's nodes, in status, doctor and advise. */
 import { expect, test } from "vitest";
-import { QuorateError } from "../../src/base/errors/errors.js";
-import { advise } from "../../src/engine/diagnosis/advice/advise.js";
-import { diagnose } from "../../src/engine/diagnosis/diagnose.js";
-import { evidenceOf } from "../../src/engine/diagnosis/evidence/of-observation.js";
-import { judgeCluster } from "../../src/engine/diagnosis/verdict/judge-cluster.js";
-import { statusRows } from "../../src/render/status-rows.js";
-import { statusTable } from "../../src/render/status-table.js";
-import { plain } from "../../src/render/style.js";
-import { healthyCluster } from "../advise/healthy-cluster.js";
-import { testFolder } from "../pki/test-folder.js";
-import { testAuthority } from "../support/test-certificates.js";
-import { answering, refusing } from "./evidence.js";
-import { answersWith, kubeadmSpec, listed, type NodeChange } from "./nodes.js";
+import { QuorateError } from "../../src/base/errors/errors.ts";
+import { advise } from "../../src/engine/diagnosis/advice/advise.ts";
+import { diagnose } from "../../src/engine/diagnosis/diagnose.ts";
+import { evidenceOf } from "../../src/engine/diagnosis/evidence/of-observation.ts";
+import { judgeCluster } from "../../src/engine/diagnosis/verdict/judge-cluster.ts";
+import { statusRows } from "../../src/render/status-rows.ts";
+import { statusTable } from "../../src/render/status-table.ts";
+import { plain } from "../../src/render/style.ts";
+import { healthyCluster } from "../advise/healthy-cluster.ts";
+import { testFolder } from "../pki/test-folder.ts";
+import { testAuthority } from "../support/test-certificates.ts";
+import { answering, refusing } from "./evidence.ts";
+import { answersWith, kubeadmSpec, listed, type NodeChange } from "./nodes.ts";
 
 const down: NodeChange = { endpoint: refusing, service: { state: "stopped" } };
 const notReady = { apiServer: { ready: "no", why: "it does not run" } } as const;

@@ -1,10 +1,10 @@
 /** A cluster of kubeadm with the members a, b and c, as plain values. */
-import type { Reachable, ServiceFact } from "../../src/adapters/host/host.js";
-import type { NodeFact } from "../../src/adapters/host/node.js";
-import { parseSpec } from "../../src/cluster-file/load.js";
-import type { EndpointObservation, Observation } from "../../src/engine/observe/observation.js";
-import type { Answers } from "../../src/engine/diagnosis/evidence/of-observation.js";
-import { answering, hostWith } from "./evidence.js";
+import type { Reachable, ServiceFact } from "../../src/adapters/host/host.ts";
+import type { NodeFact } from "../../src/adapters/host/node.ts";
+import { parseSpec } from "../../src/cluster-file/load.ts";
+import type { EndpointObservation, Observation } from "../../src/engine/observe/observation.ts";
+import type { Answers } from "../../src/engine/diagnosis/evidence/of-observation.ts";
+import { answering, hostWith } from "./evidence.ts";
 
 export const kubeadmFile = "name: etcd\nhosts: kubeadm\nmembers: { a: 10.64.3.7, b: 10.64.3.8, c: 10.64.3.9 }\n";
 export const kubeadmSpec = parseSpec(kubeadmFile, { file: "/home/me/cluster.yaml", cwd: "/home/me" });

@@ -1,15 +1,15 @@
 /** status and doctor ask the same judges, and differ only in their evidence. */
 import { describe, expect, test } from "vitest";
-import { diagnose } from "../../src/engine/diagnosis/diagnose.js";
-import type { ClusterEvidence } from "../../src/engine/diagnosis/evidence/cluster-evidence.js";
-import { withCollected } from "../../src/engine/diagnosis/evidence/merge.js";
-import { evidenceOf } from "../../src/engine/diagnosis/evidence/of-observation.js";
-import { withoutSecrets } from "../../src/engine/diagnosis/evidence/without-secrets.js";
-import { judgeCluster } from "../../src/engine/diagnosis/verdict/judge-cluster.js";
-import { verdictOn } from "../../src/engine/diagnosis/verdict/observe-answers.js";
-import { evidenceShape } from "../../src/jobs/doctor/bundle-shape.js";
-import { answering, refusing } from "./evidence.js";
-import { answersWith, type NodeChange } from "./nodes.js";
+import { diagnose } from "../../src/engine/diagnosis/diagnose.ts";
+import type { ClusterEvidence } from "../../src/engine/diagnosis/evidence/cluster-evidence.ts";
+import { withCollected } from "../../src/engine/diagnosis/evidence/merge.ts";
+import { evidenceOf } from "../../src/engine/diagnosis/evidence/of-observation.ts";
+import { withoutSecrets } from "../../src/engine/diagnosis/evidence/without-secrets.ts";
+import { judgeCluster } from "../../src/engine/diagnosis/verdict/judge-cluster.ts";
+import { verdictOn } from "../../src/engine/diagnosis/verdict/observe-answers.ts";
+import { evidenceShape } from "../../src/jobs/doctor/bundle-shape.ts";
+import { answering, refusing } from "./evidence.ts";
+import { answersWith, type NodeChange } from "./nodes.ts";
 
 const manifest = "/etc/kubernetes/manifests/etcd.yaml";
 const failed: NodeChange = { endpoint: refusing, service: { state: "failed" } };

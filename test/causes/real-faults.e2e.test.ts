@@ -3,11 +3,11 @@ import { execFileSync } from "node:child_process";
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
-import { loadSpec, type Spec } from "../../src/index.js";
-import { trustPaths } from "../../src/engine/observe/question.js";
-import type { ClusterVerdict } from "../../src/engine/observe/verdict.js";
-import { publishSet } from "../../src/adapters/pki/sets.js";
-import { DatabaseCluster } from "../maintenance/database-cluster.js";
+import { loadSpec, type Spec } from "../../src/index.ts";
+import { trustPaths } from "../../src/engine/observe/question.ts";
+import type { ClusterVerdict } from "../../src/engine/observe/verdict.ts";
+import { publishSet } from "../../src/adapters/pki/sets.ts";
+import { DatabaseCluster } from "../maintenance/database-cluster.ts";
 
 const flat = (text: string): string => text.replace(/\s+/g, " ");
 

@@ -3,14 +3,14 @@ import { execFileSync, spawn } from "node:child_process";
 import { rmSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it, onTestFinished } from "vitest";
-import { answers } from "../cli/output.js";
-import { quorate } from "../cli/memory-terminal.js";
-import { etcdFolder, testedVersions } from "../support/etcd-binaries.js";
-import { freePorts } from "../support/free-ports.js";
-import { realEtcd, type RealEtcd, type RealEtcdOptions } from "../support/real-etcd.js";
-import { onVersion } from "../support/matrix.js";
-import { tcpBalancer } from "../support/tcp-balancer.js";
-import { fillQuota } from "../truth/catalogue/faults.js";
+import { answers } from "../cli/output.ts";
+import { quorate } from "../cli/memory-terminal.ts";
+import { etcdFolder, testedVersions } from "../support/etcd-binaries.ts";
+import { freePorts } from "../support/free-ports.ts";
+import { realEtcd, type RealEtcd, type RealEtcdOptions } from "../support/real-etcd.ts";
+import { onVersion } from "../support/matrix.ts";
+import { tcpBalancer } from "../support/tcp-balancer.ts";
+import { fillQuota } from "../truth/catalogue/faults.ts";
 
 async function started(options: Partial<RealEtcdOptions> = {}) {
   const etcd = await realEtcd({ version: "3.5.30", tls: false, ...options });

@@ -1,14 +1,14 @@
 /** The state of a cluster from the answers of its members. */
 import { describe, expect, test } from "vitest";
-import { EtcdError } from "../../src/adapters/etcd/cluster.js";
-import { QuorateError } from "../../src/base/errors/errors.js";
-import { endpointAfter } from "../../src/engine/observe/failed-request.js";
-import type { EndpointObservation, Observation } from "../../src/engine/observe/observation.js";
-import { judgeCluster } from "../../src/engine/diagnosis/verdict/judge-cluster.js";
-import { plain } from "../../src/render/style.js";
-import { verdictLines } from "../../src/render/verdict-text.js";
-import { sampleSpec } from "../fake/sample-spec.js";
-import { answering, hanging, hostWith, refusing } from "./evidence.js";
+import { EtcdError } from "../../src/adapters/etcd/cluster.ts";
+import { QuorateError } from "../../src/base/errors/errors.ts";
+import { endpointAfter } from "../../src/engine/observe/failed-request.ts";
+import type { EndpointObservation, Observation } from "../../src/engine/observe/observation.ts";
+import { judgeCluster } from "../../src/engine/diagnosis/verdict/judge-cluster.ts";
+import { plain } from "../../src/render/style.ts";
+import { verdictLines } from "../../src/render/verdict-text.ts";
+import { sampleSpec } from "../fake/sample-spec.ts";
+import { answering, hanging, hostWith, refusing } from "./evidence.ts";
 
 const spec = sampleSpec();
 const running = { a: hostWith("1"), b: hostWith("2"), c: hostWith("3") };

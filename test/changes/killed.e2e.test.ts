@@ -1,9 +1,9 @@
 /** Kills quorate at step boundaries of changes to a running cluster, and runs it again until the change is complete. */
 import { rmSync } from "node:fs";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { said } from "../cli/quorate.js";
-import { explores } from "../support/matrix.js";
-import { ChangingSite } from "./site.js";
+import { said } from "../cli/quorate.ts";
+import { explores } from "../support/matrix.ts";
+import { ChangingSite } from "./site.ts";
 
 /** More runs than this mean that a change makes no progress. */
 const mostRuns = 60;

@@ -2,8 +2,8 @@
 import { createHash } from "node:crypto";
 import { constants, copyFileSync, existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { thisArch } from "../../src/adapters/release/arch.js";
-import { etcdFolder } from "../support/etcd-binaries.js";
+import { thisArch } from "../../src/adapters/release/arch.ts";
+import { etcdFolder } from "../support/etcd-binaries.ts";
 
 const names = ["etcd", "etcdctl", "etcdutl"] as const;
 

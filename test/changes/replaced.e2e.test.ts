@@ -3,11 +3,11 @@ import { execFileSync } from "node:child_process";
 import { copyFileSync, renameSync } from "node:fs";
 import { join } from "node:path";
 import { afterEach, expect, it } from "vitest";
-import { commandsFor } from "../../src/adapters/host/commands/commands.js";
-import { said } from "../cli/quorate.js";
-import { etcdFolder } from "../support/etcd-binaries.js";
-import { until } from "../support/until.js";
-import { ChangingSite } from "./site.js";
+import { commandsFor } from "../../src/adapters/host/commands/commands.ts";
+import { said } from "../cli/quorate.ts";
+import { etcdFolder } from "../support/etcd-binaries.ts";
+import { until } from "../support/until.ts";
+import { ChangingSite } from "./site.ts";
 
 let site: ChangingSite | undefined;
 afterEach(() => site?.leave());

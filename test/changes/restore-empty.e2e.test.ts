@@ -1,6 +1,6 @@
 /** etcdutl bumps from the last stored change, which is not always at the cluster's revision. */
 import { expect, test } from "vitest";
-import { ChangingSite } from "./site.js";
+import { ChangingSite } from "./site.ts";
 
 async function expectBumpedAsPlanned(site: ChangingSite): Promise<void> {
   await site.must("backup");

@@ -2,10 +2,10 @@
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { said } from "../cli/quorate.js";
-import { AlarmType } from "../etcd-client/client.js";
-import { everyPoint, oneOf } from "../support/matrix.js";
-import { ChangingSite } from "./site.js";
+import { said } from "../cli/quorate.ts";
+import { AlarmType } from "../etcd-client/client.ts";
+import { everyPoint, oneOf } from "../support/matrix.ts";
+import { ChangingSite } from "./site.ts";
 
 /** Before and after each of 28 steps. */
 const boundaries = 56;

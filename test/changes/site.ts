@@ -1,14 +1,14 @@
 /** A cluster of processes on this machine. Tests edit its cluster file and apply it with the built quorate. */
 import { mkdirSync, readdirSync, readFileSync, readlinkSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { openClient, type EtcdClient, type TlsMaterial } from "../etcd-client/client.js";
-import { startWorkload, type Workload } from "../workload/clients/workload.js";
-import { LocalOperator, said, type Ended } from "../cli/quorate.js";
-import { freePorts } from "../support/free-ports.js";
-import { until } from "../support/until.js";
-import { clientOptions } from "../workload/child.js";
-import { fillCache } from "./releases.js";
-import { plainOutput } from "../support/plain-output.js";
+import { openClient, type EtcdClient, type TlsMaterial } from "../etcd-client/client.ts";
+import { startWorkload, type Workload } from "../workload/clients/workload.ts";
+import { LocalOperator, said, type Ended } from "../cli/quorate.ts";
+import { freePorts } from "../support/free-ports.ts";
+import { until } from "../support/until.ts";
+import { clientOptions } from "../workload/child.ts";
+import { fillCache } from "./releases.ts";
+import { plainOutput } from "../support/plain-output.ts";
 
 /** Names of all members that a cluster file can have in these tests. */
 export const names = ["m0", "m1", "m2", "m3", "m4"] as const;

@@ -1,10 +1,10 @@
 /** Upgrades and downgrades while clients write and read through all members. */
 import { afterEach, describe, expect, it } from "vitest";
-import type { Verdict } from "../../src/jobs/drill/verdict.js";
-import { compareVersions } from "../../src/base/versions/versions.js";
-import { verdictLine } from "../workload/verdict-line.js";
-import { said } from "../cli/quorate.js";
-import { ChangingSite } from "./site.js";
+import type { Verdict } from "../../src/jobs/drill/verdict.ts";
+import { compareVersions } from "../../src/base/versions/versions.ts";
+import { verdictLine } from "../workload/verdict-line.ts";
+import { said } from "../cli/quorate.ts";
+import { ChangingSite } from "./site.ts";
 
 const members = ["m0", "m1", "m2"];
 

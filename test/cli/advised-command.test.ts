@@ -1,16 +1,16 @@
 import type { Command } from "commander";
 import { expect, test } from "vitest";
-import { advisedCommand } from "../../src/base/errors/advised-command.js";
-import { keyFlags, repeatedFlags, targetFlags } from "../../src/base/errors/repeated-flags.js";
-import { accessFlagsOf, accessOptions } from "../../src/cli/connection/flags.js";
-import { wordsOf } from "../../src/cli/connection/from-flags.js";
-import { keyWordsOf } from "../../src/cli/connection/key-words.js";
-import { callOf, treeFor } from "../../src/cli/parser/tree.js";
-import { verbs } from "../../src/cli/verbs.js";
-import { fakeTerminal } from "./fake-terminal.js";
-import { parsedCommand } from "./memory-terminal.js";
-import { generally } from "../../src/base/errors/instructions.js";
-import { howToWriteFile } from "../../src/cluster-file/file-advice.js";
+import { advisedCommand } from "../../src/base/errors/advised-command.ts";
+import { keyFlags, repeatedFlags, targetFlags } from "../../src/base/errors/repeated-flags.ts";
+import { accessFlagsOf, accessOptions } from "../../src/cli/connection/flags.ts";
+import { wordsOf } from "../../src/cli/connection/from-flags.ts";
+import { keyWordsOf } from "../../src/cli/connection/key-words.ts";
+import { callOf, treeFor } from "../../src/cli/parser/tree.ts";
+import { verbs } from "../../src/cli/verbs.ts";
+import { fakeTerminal } from "./fake-terminal.ts";
+import { parsedCommand } from "./memory-terminal.ts";
+import { generally } from "../../src/base/errors/instructions.ts";
+import { howToWriteFile } from "../../src/cluster-file/file-advice.ts";
 
 const secrets = ["--password", "--auth-jwt-token"];
 const repeatable = [...accessOptions().map(({ long }) => long!), ...keyFlags].filter(

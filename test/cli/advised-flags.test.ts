@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
-import { quorate } from "./memory-terminal.js";
+import { quorate } from "./memory-terminal.ts";
 
 const cwd = mkdtempSync(join(tmpdir(), "quorate-advice-"));
 afterAll(() => rmSync(cwd, { recursive: true }));

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { ask, demandConsent, withQuestions } from "../../src/cli/ask.js";
-import { fakeTerminal } from "./fake-terminal.js";
+import { ask, demandConsent, withQuestions } from "../../src/cli/ask.ts";
+import { fakeTerminal } from "./fake-terminal.ts";
 
 describe("a question", () => {
   it("is printed on standard error and answered with one line", async () => {

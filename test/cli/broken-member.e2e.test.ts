@@ -2,9 +2,9 @@ import { execFileSync } from "node:child_process";
 import { closeSync, openSync, readdirSync, readFileSync, writeSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { etcdFolder } from "../support/etcd-binaries.js";
-import { until } from "../support/until.js";
-import { LocalOperator, said, type Ended } from "./quorate.js";
+import { etcdFolder } from "../support/etcd-binaries.ts";
+import { until } from "../support/until.ts";
+import { LocalOperator, said, type Ended } from "./quorate.ts";
 
 /** Failures that quorate did not cause: the error names the cause, and the suggested command repairs the member. */
 describe("a broken member", () => {

@@ -1,5 +1,5 @@
 /** Every verb and subcommand of the command line. */
-import { verbNamed, verbs } from "../../src/cli/verbs.js";
+import { verbNamed, verbs } from "../../src/cli/verbs.ts";
 
 export async function subcommandsOf(name: string): Promise<string[]> {
   const { verb } = await verbNamed(name)!.load();

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { overview } from "../../src/cli/parser/overview.js";
-import { wantsColour } from "../../src/cli/terminal.js";
-import { quorate } from "./memory-terminal.js";
+import { overview } from "../../src/cli/parser/overview.ts";
+import { wantsColour } from "../../src/cli/terminal.ts";
+import { quorate } from "./memory-terminal.ts";
 
 describe("the command line", () => {
   it.each([[["--help"]], [["-h"]], [["help"]]])("shows the verbs for %j", async (argv) => {

@@ -4,7 +4,7 @@ import module from "node:module";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { testCache } from "../../scripts/test-cache.mjs";
-import { useCompileCache } from "../../src/cli/compile-cache.js";
+import { useCompileCache } from "../../src/cli/compile-cache.ts";
 
 let home: string;
 let root: string;

@@ -3,8 +3,8 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { verbs } from "../../src/cli/verbs.js";
-import { quorate } from "./memory-terminal.js";
+import { verbs } from "../../src/cli/verbs.ts";
+import { quorate } from "./memory-terminal.ts";
 
 const script = async (shell: string): Promise<string> => (await quorate(["completion", shell])).out;
 

@@ -1,7 +1,7 @@
 /** The units of timers on a host with SELinux or fapolicyd. */
 import { expect, test } from "vitest";
-import { likelyDenials } from "../../src/adapters/schedule/confinement.js";
-import { unitsOf, type Job } from "../../src/adapters/schedule/unit-text.js";
+import { likelyDenials } from "../../src/adapters/schedule/confinement.ts";
+import { unitsOf, type Job } from "../../src/adapters/schedule/unit-text.ts";
 
 const job: Job = {
   name: "quorate-backup-prod",

@@ -1,11 +1,11 @@
 /** `quorate destroy` when the hosts have no data of the cluster: only the records are deleted, and under the lock. */
 import { expect, it } from "vitest";
-import { destroyCluster } from "../../src/cli/verbs/destroy.js";
-import { worldContext } from "../../src/jobs/connect/world-context.js";
-import { attempt } from "../fake/attempt.js";
-import { FakeWorld } from "../fake/fake-world.js";
-import { sampleSpec } from "../fake/sample-spec.js";
-import { fakeTerminal } from "./fake-terminal.js";
+import { destroyCluster } from "../../src/cli/verbs/destroy.ts";
+import { worldContext } from "../../src/jobs/connect/world-context.ts";
+import { attempt } from "../fake/attempt.ts";
+import { FakeWorld } from "../fake/fake-world.ts";
+import { sampleSpec } from "../fake/sample-spec.ts";
+import { fakeTerminal } from "./fake-terminal.ts";
 
 /** Records of a cluster that has nothing on its hosts. */
 async function recordsOnly(): Promise<FakeWorld> {

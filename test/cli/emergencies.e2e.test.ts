@@ -4,11 +4,11 @@
  */
 import { readFileSync } from "node:fs";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { DatabaseCluster } from "../maintenance/database-cluster.js";
-import { until } from "../support/until.js";
-import { fillQuota } from "../truth/catalogue/faults.js";
-import { harm } from "../truth/catalogue/harms.js";
-import { said } from "./quorate.js";
+import { DatabaseCluster } from "../maintenance/database-cluster.ts";
+import { until } from "../support/until.ts";
+import { fillQuota } from "../truth/catalogue/faults.ts";
+import { harm } from "../truth/catalogue/harms.ts";
+import { said } from "./quorate.ts";
 
 const page = readFileSync(new URL("../../docs/emergencies.md", import.meta.url), "utf8");
 const cluster = new DatabaseCluster("3.5.30");

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { sectionOf } from "../../src/jobs/explain/explain.js";
-import { quorate } from "./memory-terminal.js";
-import { manualLines } from "../../src/render/manual-text.js";
+import { sectionOf } from "../../src/jobs/explain/explain.ts";
+import { quorate } from "./memory-terminal.ts";
+import { manualLines } from "../../src/render/manual-text.ts";
 
 describe("`quorate explain`", () => {
   it("lists every code with its title", async () => {

@@ -1,6 +1,6 @@
 /** A session of the command line with a terminal in memory: tests read what was printed, and type lines. */
 import { PassThrough, Writable } from "node:stream";
-import { openSession, type CommonOptions, type Session } from "../../src/cli/session.js";
+import { openSession, type CommonOptions, type Session } from "../../src/cli/session.ts";
 
 export interface FakeTerminal {
   readonly session: Session;

@@ -2,8 +2,8 @@
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { until } from "../support/until.js";
-import { LocalOperator, said } from "./quorate.js";
+import { until } from "../support/until.ts";
+import { LocalOperator, said } from "./quorate.ts";
 
 const operator = new LocalOperator();
 const print = async (...args: readonly string[]): Promise<string> => said(await operator.quorate(...args));

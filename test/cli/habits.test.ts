@@ -3,8 +3,8 @@ import { mkdirSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { withoutWriteOut } from "../../src/cli/parser/etcdctl.js";
-import { parse, quorate } from "./memory-terminal.js";
+import { withoutWriteOut } from "../../src/cli/parser/etcdctl.ts";
+import { parse, quorate } from "./memory-terminal.ts";
 
 const cwd = mkdtempSync(join(tmpdir(), "quorate-habits-"));
 beforeAll(async () => {

@@ -1,8 +1,8 @@
 import { spawn, type ChildProcess } from "node:child_process";
 import { once } from "node:events";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { until } from "../support/until.js";
-import { healthLines, LocalOperator, said } from "./quorate.js";
+import { until } from "../support/until.ts";
+import { healthLines, LocalOperator, said } from "./quorate.ts";
 
 /** What an operator does at a terminal during a run: press Ctrl-C, use a second terminal, answer a question. */
 describe("interactive use", () => {

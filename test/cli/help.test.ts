@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { verbs } from "../../src/cli/verbs.js";
-import { everyCall } from "./calls.js";
-import { quorate } from "./memory-terminal.js";
+import { verbs } from "../../src/cli/verbs.ts";
+import { everyCall } from "./calls.ts";
+import { quorate } from "./memory-terminal.ts";
 
 const calls = await everyCall();
 const helpOf = async (call: string, flag = "--help") => (await quorate([...call.split(" "), flag], { width: 140 })).out;

@@ -2,11 +2,11 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
-import { errorLines } from "../../src/render/error-text.js";
-import { QuorateError } from "../../src/base/errors/errors.js";
-import { openSession } from "../../src/cli/session.js";
-import { viewOf } from "../../src/cli/live-view.js";
-import { collect, fakeTerminal } from "./fake-terminal.js";
+import { errorLines } from "../../src/render/error-text.ts";
+import { QuorateError } from "../../src/base/errors/errors.ts";
+import { openSession } from "../../src/cli/session.ts";
+import { viewOf } from "../../src/cli/live-view.ts";
+import { collect, fakeTerminal } from "./fake-terminal.ts";
 
 /** Among others: clear the screen, set the clipboard, an 8-bit CSI, reverse the text direction, a carriage return. */
 const hostile = "a\u001b[2Jb\u001b]52;c;Zm9v\u0007c\u009b1Ad\u202ee\rf\u007fg\b\u2066";

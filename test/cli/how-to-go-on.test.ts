@@ -1,8 +1,8 @@
 /** The commands below a cluster's first start begin as the operator's own command did. */
 import { expect, test } from "vitest";
-import { howToGoOn } from "../../src/cli/prove.js";
-import { sampleSpec } from "../fake/sample-spec.js";
-import { fakeTerminal } from "./fake-terminal.js";
+import { howToGoOn } from "../../src/cli/prove.ts";
+import { sampleSpec } from "../fake/sample-spec.ts";
+import { fakeTerminal } from "./fake-terminal.ts";
 
 const underNpm = { npm_execpath: "/usr/lib/node_modules/npm/bin/npm-cli.js" };
 

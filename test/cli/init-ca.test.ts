@@ -3,11 +3,11 @@ import { chmodSync, copyFileSync, existsSync, mkdirSync, mkdtempSync, rmSync, wr
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, beforeEach, expect, onTestFinished, test, vi } from "vitest";
-import { loadSpec } from "../../src/cluster-file/load.js";
-import type { Spec } from "../../src/cluster-file/spec.js";
-import { init, type InitRequest } from "../../src/index.js";
-import { openssl, opensslCa, opensslLeaf } from "../pki/openssl.js";
-import { quorate, type Said } from "./memory-terminal.js";
+import { loadSpec } from "../../src/cluster-file/load.ts";
+import type { Spec } from "../../src/cluster-file/spec.ts";
+import { init, type InitRequest } from "../../src/index.ts";
+import { openssl, opensslCa, opensslLeaf } from "../pki/openssl.ts";
+import { quorate, type Said } from "./memory-terminal.ts";
 
 let folder = "";
 const at = (name: string): string => join(folder, name);

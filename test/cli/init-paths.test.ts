@@ -3,9 +3,9 @@ import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
-import { loadSpec } from "../../src/cluster-file/load.js";
-import { init } from "../../src/index.js";
-import { quorate } from "./memory-terminal.js";
+import { loadSpec } from "../../src/cluster-file/load.ts";
+import { init } from "../../src/index.ts";
+import { quorate } from "./memory-terminal.ts";
 
 let cwd = "";
 const at = (name: string) => join(cwd, name);

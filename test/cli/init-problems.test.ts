@@ -3,7 +3,7 @@ import { existsSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
-import { quorate } from "./memory-terminal.js";
+import { quorate } from "./memory-terminal.ts";
 
 let cwd = "";
 beforeEach(() => {

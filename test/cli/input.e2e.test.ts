@@ -4,7 +4,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
-import { packageFile } from "../../src/base/files/package-file.js";
+import { packageFile } from "../../src/base/files/package-file.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "quorate-input-"));
 afterAll(() => rmSync(folder, { recursive: true }));

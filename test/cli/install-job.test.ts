@@ -1,9 +1,9 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it, onTestFinished, vi } from "vitest";
-import { runJobVerb, type JobOptions } from "../../src/cli/install-job.js";
-import { testFolder } from "../pki/test-folder.js";
-import { fakeTerminal } from "./fake-terminal.js";
+import { runJobVerb, type JobOptions } from "../../src/cli/install-job.ts";
+import { testFolder } from "../pki/test-folder.ts";
+import { fakeTerminal } from "./fake-terminal.ts";
 
 it("names the units that it has removed, and says so when there were none", async () => {
   const folder = testFolder();

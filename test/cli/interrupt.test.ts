@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { onInterrupt } from "../../src/cli/interrupt.js";
-import { openLocalShell } from "../../src/adapters/host/local-host.js";
-import { fakeTerminal } from "./fake-terminal.js";
+import { onInterrupt } from "../../src/cli/interrupt.ts";
+import { openLocalShell } from "../../src/adapters/host/local-host.ts";
+import { fakeTerminal } from "./fake-terminal.ts";
 
 describe("an interrupt", () => {
   it("by one Ctrl-C aborts the signal, so that the run stops after the current stage", () => {

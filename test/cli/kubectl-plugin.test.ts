@@ -3,7 +3,7 @@ import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "no
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeEach, expect, test } from "vitest";
-import { quorate, type Said } from "./memory-terminal.js";
+import { quorate, type Said } from "./memory-terminal.ts";
 
 const cwd = mkdtempSync(join(tmpdir(), "quorate-plugin-"));
 const calls = join(cwd, "calls");

@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { testCache } from "../../scripts/test-cache.mjs";
-import { LocalOperator } from "./quorate.js";
+import { LocalOperator } from "./quorate.ts";
 
 const main = fileURLToPath(new URL("../../dist/cli/main.js", import.meta.url));
 const env = { PATH: `${join(process.execPath, "..")}:/usr/bin:/bin`, QUORATE_FIND: "off" };

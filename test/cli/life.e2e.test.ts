@@ -3,10 +3,10 @@ import { appendFile, writeFile } from "node:fs/promises";
 import { execFileSync } from "node:child_process";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { etcdFolder } from "../support/etcd-binaries.js";
-import { until } from "../support/until.js";
-import { onVersion } from "../support/matrix.js";
-import { healthLines, LocalOperator, said } from "./quorate.js";
+import { etcdFolder } from "../support/etcd-binaries.ts";
+import { until } from "../support/until.ts";
+import { onVersion } from "../support/matrix.ts";
+import { healthLines, LocalOperator, said } from "./quorate.ts";
 
 /** One cluster on this machine from `plan` to `destroy`. Each test continues from the state that the last one left. */
 describe.each(onVersion("3.5.30"))("three members of etcd %s on this machine", (version) => {

@@ -1,10 +1,10 @@
 /** The live view of a run: what a terminal shows after its control sequences were applied. */
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
-import { onInterrupt } from "../../src/cli/interrupt.js";
-import { viewOf, type View } from "../../src/cli/live-view.js";
-import { openSession } from "../../src/cli/session.js";
-import { collect, fakeTerminal } from "./fake-terminal.js";
-import { screenOf } from "./screen.js";
+import { onInterrupt } from "../../src/cli/interrupt.ts";
+import { viewOf, type View } from "../../src/cli/live-view.ts";
+import { openSession } from "../../src/cli/session.ts";
+import { collect, fakeTerminal } from "./fake-terminal.ts";
+import { screenOf } from "./screen.ts";
 
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());

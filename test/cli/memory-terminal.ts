@@ -1,8 +1,8 @@
 /** Runs the command line in this process, with a terminal in memory. */
 import { PassThrough } from "node:stream";
-import { parseOnly, run } from "../../src/cli/program.js";
-import type { Terminal } from "../../src/cli/terminal.js";
-import { collect } from "./fake-terminal.js";
+import { parseOnly, run } from "../../src/cli/program.ts";
+import type { Terminal } from "../../src/cli/terminal.ts";
+import { collect } from "./fake-terminal.ts";
 
 export interface Said {
   readonly code: number;

@@ -1,7 +1,7 @@
 /** The name in the file of a running local cluster gets a typing error. */
 import { readFileSync, writeFileSync } from "node:fs";
 import { expect, it, onTestFinished } from "vitest";
-import { TrustSite } from "../trust/site.js";
+import { TrustSite } from "../trust/site.ts";
 
 it("the plan names the cluster that has the ports, and does not advise stopping it", async () => {
   const site = await TrustSite.of("3.5.30");

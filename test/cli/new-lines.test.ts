@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { newLines } from "../../src/jobs/logs/logs.js";
+import { newLines } from "../../src/jobs/logs/logs.ts";
 
 const linesOf = (text: string) => text.split(" ").filter(Boolean);
 

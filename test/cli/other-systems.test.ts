@@ -3,7 +3,7 @@ import { mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
-import { quorate } from "./memory-terminal.js";
+import { quorate } from "./memory-terminal.ts";
 
 const platform = Object.getOwnPropertyDescriptor(process, "platform")!;
 let folder: string;

@@ -1,6 +1,6 @@
 /** The JSON of `doctor`. */
 import { z } from "zod";
-import { instructions } from "./output-instructions.js";
+import { instructions } from "./output-instructions.ts";
 
 const text = z.string();
 const texts = z.array(text);

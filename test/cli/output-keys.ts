@@ -1,6 +1,6 @@
 /** Shapes of the output of `--json` for keys and the archive. */
 import { z } from "zod";
-import { coordination } from "./output-coordination.js";
+import { coordination } from "./output-coordination.ts";
 
 const [text, number] = [z.string(), z.number()];
 const line = <S extends z.ZodRawShape>(shape: S) => z.strictObject({ format: z.literal(1), ...shape });

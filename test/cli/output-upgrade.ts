@@ -1,6 +1,6 @@
 /** The JSON of `upgrade --check`. */
 import { z } from "zod";
-import { instructions } from "./output-instructions.js";
+import { instructions } from "./output-instructions.ts";
 
 const findings = z.array(
   z.strictObject({ id: z.string(), members: z.array(z.string()), what: z.string(), ...instructions }),

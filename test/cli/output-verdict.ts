@@ -1,6 +1,6 @@
 /** The verdict in the JSON of `status` and `health`. */
 import { z } from "zod";
-import { instructions } from "./output-instructions.js";
+import { instructions } from "./output-instructions.ts";
 
 const text = z.string();
 const count = z.number();

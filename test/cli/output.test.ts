@@ -1,13 +1,13 @@
 /** `npx vitest run --project unit test/cli/output.test.ts -u` updates schema/output.schema.json. */
 import { expect, it } from "vitest";
-import type { RunEvent } from "../../src/engine/apply/events.js";
-import { jsonText } from "../../src/render/printable.js";
-import { eventJson } from "../../src/render/run-json.js";
-import { attempt } from "../fake/attempt.js";
-import { FakeWorld } from "../fake/fake-world.js";
-import { sampleSpec } from "../fake/sample-spec.js";
-import { changed } from "../scenarios/setting-changed.js";
-import { demandDescribed, outputSchema } from "./output.js";
+import type { RunEvent } from "../../src/engine/apply/events.ts";
+import { jsonText } from "../../src/render/printable.ts";
+import { eventJson } from "../../src/render/run-json.ts";
+import { attempt } from "../fake/attempt.ts";
+import { FakeWorld } from "../fake/fake-world.ts";
+import { sampleSpec } from "../fake/sample-spec.ts";
+import { changed } from "../scenarios/setting-changed.ts";
+import { demandDescribed, outputSchema } from "./output.ts";
 
 it("schema/output.schema.json is up to date with the shapes in output.ts", async () => {
   await expect(`${JSON.stringify(outputSchema(), undefined, 2)}\n`).toMatchFileSnapshot(

@@ -1,16 +1,16 @@
 /** Shapes of the output of `--json`, by verb. schema/output.schema.json is generated from them. */
 import { z } from "zod";
-import { drill, leftOutDrill } from "./output-drills.js";
-import { unseen, verdict } from "./output-verdict.js";
-import { examination, healing, measurement } from "./output-doctor.js";
-import { ifRemedies, problem } from "./output-instructions.js";
-import { upgradeCheck } from "./output-upgrade.js";
-import { fileEvents, keyAnswers, keyDifference } from "./output-keys.js";
-import { hostCertificates, renewalEvents } from "./output-certificates.js";
-import { migrationEvents } from "./output-migrate.js";
-import { diagnosis, setAside } from "../recovery/output.js";
-import { backupAnswers, rehearsal } from "./backup-output.js";
-import { coordination, keysCoordination } from "./output-coordination.js";
+import { drill, leftOutDrill } from "./output-drills.ts";
+import { unseen, verdict } from "./output-verdict.ts";
+import { examination, healing, measurement } from "./output-doctor.ts";
+import { ifRemedies, problem } from "./output-instructions.ts";
+import { upgradeCheck } from "./output-upgrade.ts";
+import { fileEvents, keyAnswers, keyDifference } from "./output-keys.ts";
+import { hostCertificates, renewalEvents } from "./output-certificates.ts";
+import { migrationEvents } from "./output-migrate.ts";
+import { diagnosis, setAside } from "../recovery/output.ts";
+import { backupAnswers, rehearsal } from "./backup-output.ts";
+import { coordination, keysCoordination } from "./output-coordination.ts";
 
 const text = z.string();
 const maybe = text.nullable();

@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
-import { callOf, treeFor } from "../../src/cli/parser/tree.js";
-import type { Terminal } from "../../src/cli/terminal.js";
-import { everyCall } from "./calls.js";
-import { parse, quorate } from "./memory-terminal.js";
+import { callOf, treeFor } from "../../src/cli/parser/tree.ts";
+import type { Terminal } from "../../src/cli/terminal.ts";
+import { everyCall } from "./calls.ts";
+import { parse, quorate } from "./memory-terminal.ts";
 
 const terminal = { width: 80 } as Terminal;
 

@@ -1,17 +1,17 @@
 import { beforeEach, describe, expect, it } from "vitest";
-import { printTrustProblems } from "../../src/cli/certs/trust-problems.js";
-import { followChange } from "../../src/cli/follow-change.js";
-import { codeOf } from "../../src/cli/print-result.js";
-import { printProof } from "../../src/cli/prove.js";
-import { destroyCluster } from "../../src/cli/verbs/destroy.js";
-import type { ChangeResult } from "../../src/jobs/run/result.js";
-import { up } from "../../src/jobs/up/up.js";
-import { worldContext } from "../../src/jobs/connect/world-context.js";
-import { attempt } from "../fake/attempt.js";
-import { FakeWorld } from "../fake/fake-world.js";
-import { sampleSpec } from "../fake/sample-spec.js";
-import { fakeTerminal, type FakeTerminal } from "./fake-terminal.js";
-import { screenOf } from "./screen.js";
+import { printTrustProblems } from "../../src/cli/certs/trust-problems.ts";
+import { followChange } from "../../src/cli/follow-change.ts";
+import { codeOf } from "../../src/cli/print-result.ts";
+import { printProof } from "../../src/cli/prove.ts";
+import { destroyCluster } from "../../src/cli/verbs/destroy.ts";
+import type { ChangeResult } from "../../src/jobs/run/result.ts";
+import { up } from "../../src/jobs/up/up.ts";
+import { worldContext } from "../../src/jobs/connect/world-context.ts";
+import { attempt } from "../fake/attempt.ts";
+import { FakeWorld } from "../fake/fake-world.ts";
+import { sampleSpec } from "../fake/sample-spec.ts";
+import { fakeTerminal, type FakeTerminal } from "./fake-terminal.ts";
+import { screenOf } from "./screen.ts";
 
 describe("planning and applying", () => {
   let world: FakeWorld;

@@ -1,8 +1,8 @@
 import { readFile } from "node:fs/promises";
 import { describe, expect, it } from "vitest";
-import { printFailure } from "../../src/cli/print-failure.js";
-import { QuorateError, QuorateErrors } from "../../src/base/errors/errors.js";
-import { fakeTerminal } from "./fake-terminal.js";
+import { printFailure } from "../../src/cli/print-failure.ts";
+import { QuorateError, QuorateErrors } from "../../src/base/errors/errors.ts";
+import { fakeTerminal } from "./fake-terminal.ts";
 
 const locked = new QuorateError("E_LOCKED", "ann on desk has held the lock since noon", { where: "a" });
 

@@ -1,8 +1,8 @@
 import { expect, it } from "vitest";
-import { openSession } from "../../src/cli/session.js";
-import { printHealth } from "../../src/cli/print-health.js";
-import type { Terminal } from "../../src/cli/terminal.js";
-import { judgeHealth, type MemberHealth } from "../../src/engine/observe/health.js";
+import { openSession } from "../../src/cli/session.ts";
+import { printHealth } from "../../src/cli/print-health.ts";
+import type { Terminal } from "../../src/cli/terminal.ts";
+import { judgeHealth, type MemberHealth } from "../../src/engine/observe/health.ts";
 
 const member = (name: string, error?: string): MemberHealth => ({
   ...{ name, url: `https://${name}:2379`, healthy: error === undefined, tookMilliseconds: 1.687897, error },

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
-import { quietSession } from "../../src/cli/quiet.js";
-import { fakeTerminal } from "./fake-terminal.js";
-import { quorate } from "./memory-terminal.js";
+import { quietSession } from "../../src/cli/quiet.ts";
+import { fakeTerminal } from "./fake-terminal.ts";
+import { quorate } from "./memory-terminal.ts";
 
 it("--quiet prints nothing for a command that succeeds, and changes nothing for one that fails", async () => {
   expect(await quorate(["explain", "E_LOCKED", "--quiet"])).toEqual({ code: 0, out: "", err: "" });

@@ -5,12 +5,12 @@ import { readFile, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { etcdFolder } from "../support/etcd-binaries.js";
-import { demandDescribed } from "./output.js";
-import { crashingQuorate } from "../support/crashing.js";
-import { freePorts } from "../support/free-ports.js";
-import { plainOutput } from "../support/plain-output.js";
-import { acceptingWeakRoles } from "../support/weak-roles.js";
+import { etcdFolder } from "../support/etcd-binaries.ts";
+import { demandDescribed } from "./output.ts";
+import { crashingQuorate } from "../support/crashing.ts";
+import { freePorts } from "../support/free-ports.ts";
+import { plainOutput } from "../support/plain-output.ts";
+import { acceptingWeakRoles } from "../support/weak-roles.ts";
 
 const built = fileURLToPath(new URL("../../dist/cli/main.js", import.meta.url));
 

@@ -1,10 +1,10 @@
 import { expect, it } from "vitest";
-import { printHashes } from "../../src/cli/verbs/rebuild.js";
-import { compareHashes } from "../../src/engine/observe/hashes.js";
-import { attempt } from "../fake/attempt.js";
-import { FakeWorld } from "../fake/fake-world.js";
-import { sampleSpec } from "../fake/sample-spec.js";
-import { fakeTerminal } from "./fake-terminal.js";
+import { printHashes } from "../../src/cli/verbs/rebuild.ts";
+import { compareHashes } from "../../src/engine/observe/hashes.ts";
+import { attempt } from "../fake/attempt.ts";
+import { FakeWorld } from "../fake/fake-world.ts";
+import { sampleSpec } from "../fake/sample-spec.ts";
+import { fakeTerminal } from "./fake-terminal.ts";
 
 it.each<[string, (world: FakeWorld) => void, number, RegExp]>([
   ["0 when all members have the same data", () => undefined, 0, /All 3 members have the same data/],

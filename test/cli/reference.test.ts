@@ -1,9 +1,9 @@
 /** docs/reference/cli.md is generated from the help: `npx vitest run --project unit test/cli/reference.test.ts -u`. */
 import { expect, it } from "vitest";
-import { commonOptions } from "../../src/cli/parser/overview.js";
-import { headings } from "../../src/cli/verb.js";
-import { verbs } from "../../src/cli/verbs.js";
-import { quorate } from "./memory-terminal.js";
+import { commonOptions } from "../../src/cli/parser/overview.ts";
+import { headings } from "../../src/cli/verb.ts";
+import { verbs } from "../../src/cli/verbs.ts";
+import { quorate } from "./memory-terminal.ts";
 
 const preface = `# The command line
 

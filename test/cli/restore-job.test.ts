@@ -1,8 +1,8 @@
 /** Which job the flags of `restore` mean. */
 import { expect, test } from "vitest";
-import { jobOf } from "../../src/cli/restore/job.js";
-import { testFolder } from "../backup/stores.js";
-import { quorate } from "./memory-terminal.js";
+import { jobOf } from "../../src/cli/restore/job.ts";
+import { testFolder } from "../backup/stores.ts";
+import { quorate } from "./memory-terminal.ts";
 
 const members = "a=http://a:2380";
 

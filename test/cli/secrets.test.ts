@@ -2,8 +2,8 @@ import { chmodSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { secretsOf } from "../../src/cli/secrets.js";
-import { fakeTerminal } from "./fake-terminal.js";
+import { secretsOf } from "../../src/cli/secrets.ts";
+import { fakeTerminal } from "./fake-terminal.ts";
 
 describe("a secret", () => {
   let folder = "";

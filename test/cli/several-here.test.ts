@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { several } from "../../src/cli/here/several.js";
-import type { Offer } from "../../src/jobs/connect/here/here.js";
+import { several } from "../../src/cli/here/several.ts";
+import type { Offer } from "../../src/jobs/connect/here/here.ts";
 
 const offer = (pid: number, clusterId?: string, memberId = `m${pid}`): Offer => ({
   title: `the process ${pid}`,

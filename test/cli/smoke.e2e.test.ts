@@ -2,9 +2,9 @@
 import { execFileSync } from "node:child_process";
 import { join } from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
-import { etcdFolder } from "../support/etcd-binaries.js";
-import { onVersion } from "../support/matrix.js";
-import { LocalOperator, said } from "./quorate.js";
+import { etcdFolder } from "../support/etcd-binaries.ts";
+import { onVersion } from "../support/matrix.ts";
+import { LocalOperator, said } from "./quorate.ts";
 
 describe.each(onVersion("3.5.30"))("three members of etcd %s on this machine", (version) => {
   const operator = new LocalOperator();

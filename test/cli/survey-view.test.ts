@@ -1,10 +1,10 @@
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
-import { openSession } from "../../src/cli/session.js";
-import { surveyView } from "../../src/cli/survey-view.js";
-import { inSurvey } from "../../src/jobs/run/job.js";
-import { sampleSpec } from "../fake/sample-spec.js";
-import { collect, fakeTerminal } from "./fake-terminal.js";
-import { screenOf } from "./screen.js";
+import { openSession } from "../../src/cli/session.ts";
+import { surveyView } from "../../src/cli/survey-view.ts";
+import { inSurvey } from "../../src/jobs/run/job.ts";
+import { sampleSpec } from "../fake/sample-spec.ts";
+import { collect, fakeTerminal } from "./fake-terminal.ts";
+import { screenOf } from "./screen.ts";
 
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());

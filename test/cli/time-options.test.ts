@@ -1,6 +1,6 @@
 import { expect, it, onTestFinished, vi } from "vitest";
-import { parseMoment, time } from "../../src/cli/moment-options.js";
-import { days, seconds } from "../../src/cli/verb.js";
+import { parseMoment, time } from "../../src/cli/moment-options.ts";
+import { days, seconds } from "../../src/cli/verb.ts";
 
 it("an option in seconds or days takes a bare number, or a time with a unit", () => {
   expect(["5", "0.5", "500ms", "30s", "5min"].map(seconds)).toEqual([5, 0.5, 0.5, 30, 300]);

@@ -3,8 +3,8 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { contextOf } from "../../src/cli/world.js";
-import { fakeTerminal } from "./fake-terminal.js";
+import { contextOf } from "../../src/cli/world.ts";
+import { fakeTerminal } from "./fake-terminal.ts";
 
 let folder = "";
 let file = "";

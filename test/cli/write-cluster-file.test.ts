@@ -2,7 +2,7 @@ import { lstat, mkdir, mkdtemp, readdir, readFile, rm, stat, symlink, writeFile 
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { replaceClusterFile } from "../../src/cluster-file/write-file.js";
+import { replaceClusterFile } from "../../src/cluster-file/write-file.ts";
 
 describe("replacing a cluster file", () => {
   let folder: string;

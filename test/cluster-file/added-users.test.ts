@@ -1,8 +1,8 @@
 /** Users are written into a cluster file without a change to anything else. */
 import { expect, test } from "vitest";
-import { parseSpec } from "../../src/cluster-file/load.js";
-import { textWithUsers } from "../../src/cluster-file/text/added-users.js";
-import { additionFor, additionForClient, type UserAddition } from "../../src/cluster-file/user-addition.js";
+import { parseSpec } from "../../src/cluster-file/load.ts";
+import { textWithUsers } from "../../src/cluster-file/text/added-users.ts";
+import { additionFor, additionForClient, type UserAddition } from "../../src/cluster-file/user-addition.ts";
 
 const options = { file: "/srv/cluster.yaml", env: { NAME: "prod" } };
 const before = "# Ours\nname:   ${NAME}\nmembers: {a: 10.0.0.1,   b: 10.0.0.2, c: 10.0.0.3}\n\n# Who may\n";

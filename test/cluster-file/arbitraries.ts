@@ -1,7 +1,7 @@
 /** Random valid cluster files, and the options to read them with. */
 import * as fc from "fast-check";
-import type { Draft, DraftMember, DraftTls } from "../../src/cluster-file/draft.js";
-import { baseOptions } from "./reading.js";
+import type { Draft, DraftMember, DraftTls } from "../../src/cluster-file/draft.ts";
+import { baseOptions } from "./reading.ts";
 
 /** Every file that the cluster file names exists. */
 export const machine = { ...baseOptions, inspect: () => ({ kind: "file", worldWritable: false }) as const };

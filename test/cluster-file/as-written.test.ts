@@ -4,12 +4,12 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
 import { parse } from "yaml";
-import { targetOf } from "../../src/base/versions/hops.js";
-import { loadSpec } from "../../src/cluster-file/load.js";
-import { withVersion } from "../../src/jobs/run/survey/upgrade-path.js";
-import { init, type InitRequest } from "../../src/jobs/init/init.js";
-import { misfit, wholeSchema } from "./json-schema.js";
-import { baseOptions, problemsOf, read, three, warningsOf } from "./reading.js";
+import { targetOf } from "../../src/base/versions/hops.ts";
+import { loadSpec } from "../../src/cluster-file/load.ts";
+import { withVersion } from "../../src/jobs/run/survey/upgrade-path.ts";
+import { init, type InitRequest } from "../../src/jobs/init/init.ts";
+import { misfit, wholeSchema } from "./json-schema.ts";
+import { baseOptions, problemsOf, read, three, warningsOf } from "./reading.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "quorate-written-"));
 afterAll(() => rmSync(folder, { recursive: true }));

@@ -1,6 +1,6 @@
 /** The section `clients` of the cluster file. */
 import { expect, test } from "vitest";
-import { parseSpec } from "../../src/cluster-file/load.js";
+import { parseSpec } from "../../src/cluster-file/load.ts";
 
 const start = "name: x\nmembers: { a: 10.0.0.1, b: 10.0.0.2, c: 10.0.0.3 }\nssh: { user: ops, jump: gate }\n";
 const read = (clients: string) => parseSpec(`${start}clients: ${clients}\n`, { file: "cluster.yaml" });

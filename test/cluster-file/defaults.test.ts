@@ -1,7 +1,7 @@
 import { userInfo } from "node:os";
 import { expect, test } from "vitest";
-import { parseSpec } from "../../src/cluster-file/load.js";
-import { read, baseOptions, three, type Overrides } from "./reading.js";
+import { parseSpec } from "../../src/cluster-file/load.ts";
+import { read, baseOptions, three, type Overrides } from "./reading.ts";
 
 test("adds all defaults to a file of five lines", () => {
   expect(read(three())).toMatchObject({

@@ -1,9 +1,9 @@
 /** Converts a spec to a cluster file, to check that reading and writing lose nothing. */
-import type { AuthSpec } from "../../src/cluster-file/auth-spec.js";
-import type { Draft, DraftMember, DraftTls } from "../../src/cluster-file/draft.js";
-import { formatDays } from "../../src/cluster-file/quantities.js";
-import type { Endpoint, HostSpec, MemberSpec, PathsSpec, Spec, TlsSpec } from "../../src/cluster-file/spec.js";
-import { revealed } from "../../src/engine/observe/secret-variables.js";
+import type { AuthSpec } from "../../src/cluster-file/auth-spec.ts";
+import type { Draft, DraftMember, DraftTls } from "../../src/cluster-file/draft.ts";
+import { formatDays } from "../../src/cluster-file/quantities.ts";
+import type { Endpoint, HostSpec, MemberSpec, PathsSpec, Spec, TlsSpec } from "../../src/cluster-file/spec.ts";
+import { revealed } from "../../src/engine/observe/secret-variables.ts";
 
 /** The cluster file with every value of the spec, defaults included. Reading it returns the same spec. */
 export function draftOf(spec: Spec): Draft {

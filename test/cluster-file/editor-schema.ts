@@ -2,7 +2,7 @@
  * The schema for editors. The reader replaces variables, drops fields without a value and takes every value as text,
  * all before it checks the shape. An editor does none of that, so its schema must allow for each.
  */
-import type { JsonSchema } from "./json-schema.js";
+import type { JsonSchema } from "./json-schema.ts";
 
 const variable = String.raw`\$\{\w+\}`;
 

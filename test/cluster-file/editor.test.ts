@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { parse } from "yaml";
-import { misfit, wholeSchema } from "./json-schema.js";
+import { misfit, wholeSchema } from "./json-schema.ts";
 
 const example = readFileSync(new URL("../../examples/cluster.yaml", import.meta.url), "utf8");
 

@@ -4,9 +4,9 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
-import type { DraftMember } from "../../src/cluster-file/draft.js";
-import { parseEnvironmentFile } from "../../src/cluster-file/environment-file.js";
-import { draftFrom } from "../../src/cluster-file/init.js";
+import type { DraftMember } from "../../src/cluster-file/draft.ts";
+import { parseEnvironmentFile } from "../../src/cluster-file/environment-file.ts";
+import { draftFrom } from "../../src/cluster-file/init.ts";
 
 const ours = (text: string): string | undefined => parseEnvironmentFile(text, "environment.sh", ["X"])["X"]?.value;
 

@@ -1,8 +1,8 @@
 import { execFileSync } from "node:child_process";
 import { expect, test } from "vitest";
-import { QuorateError, QuorateErrors } from "../../src/base/errors/errors.js";
-import { parseEnvironmentFile } from "../../src/cluster-file/environment-file.js";
-import { readEnvironment, tutorialVariables } from "../../src/cluster-file/environment.js";
+import { QuorateError, QuorateErrors } from "../../src/base/errors/errors.ts";
+import { parseEnvironmentFile } from "../../src/cluster-file/environment-file.ts";
+import { readEnvironment, tutorialVariables } from "../../src/cluster-file/environment.ts";
 
 /** The tutorial's environment.sh, with a secret that must not be read. */
 const script = `#!/usr/bin/bash

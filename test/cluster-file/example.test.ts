@@ -1,9 +1,9 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { wholeSchema, type JsonSchema } from "./json-schema.js";
-import type { Spec } from "../../src/cluster-file/spec.js";
-import { machine } from "./arbitraries.js";
-import { problemsOf, read, warningsOf } from "./reading.js";
+import { wholeSchema, type JsonSchema } from "./json-schema.ts";
+import type { Spec } from "../../src/cluster-file/spec.ts";
+import { machine } from "./arbitraries.ts";
+import { problemsOf, read, warningsOf } from "./reading.ts";
 
 const example = readFileSync(new URL("../../examples/cluster.yaml", import.meta.url), "utf8");
 /** The example with every commented field set, except those that replace another field. */

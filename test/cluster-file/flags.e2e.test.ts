@@ -1,8 +1,8 @@
 import { execFile } from "node:child_process";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { everyFlag, flagsOf } from "../../src/cluster-file/flags/lines.js";
-import { etcdFolder, everyVersion } from "../support/etcd-binaries.js";
+import { everyFlag, flagsOf } from "../../src/cluster-file/flags/lines.ts";
+import { etcdFolder, everyVersion } from "../support/etcd-binaries.ts";
 
 /** No version has the second flag, so that etcd always exits before it starts. */
 function outputOf(etcd: string, flag: string): Promise<string> {

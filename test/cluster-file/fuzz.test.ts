@@ -1,10 +1,10 @@
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
-import { QuorateError, QuorateErrors } from "../../src/base/errors/errors.js";
-import { readSpec } from "../../src/cluster-file/load.js";
-import { decodeText } from "../../src/cluster-file/text/document.js";
-import { writeSpec } from "../../src/cluster-file/write.js";
-import { anyDraft, machine } from "./arbitraries.js";
+import { QuorateError, QuorateErrors } from "../../src/base/errors/errors.ts";
+import { readSpec } from "../../src/cluster-file/load.ts";
+import { decodeText } from "../../src/cluster-file/text/document.ts";
+import { writeSpec } from "../../src/cluster-file/write.ts";
+import { anyDraft, machine } from "./arbitraries.ts";
 
 /** Reads the text, or checks that every problem has a message, a position and a next step. Throws any other error. */
 function readOrRefuse(text: string): "read" | "refused" {

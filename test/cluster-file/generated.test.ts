@@ -5,10 +5,10 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import * as z from "zod";
-import { forEditors } from "./editor-schema.js";
-import type { JsonSchema } from "./json-schema.js";
-import { clusterFileSchema } from "../../src/cluster-file/shape/schema.js";
-import { clusterFileReference } from "./reference-page.js";
+import { forEditors } from "./editor-schema.ts";
+import type { JsonSchema } from "./json-schema.ts";
+import { clusterFileSchema } from "../../src/cluster-file/shape/schema.ts";
+import { clusterFileReference } from "./reference-page.ts";
 
 const { $schema, ...rest } = z.toJSONSchema(clusterFileSchema, { io: "input" });
 const shape = JSON.parse(JSON.stringify({ $schema, ...rest })) as JsonSchema;

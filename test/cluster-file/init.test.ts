@@ -1,9 +1,9 @@
 import { createServer, type AddressInfo } from "node:net";
 import { expect, test } from "vitest";
-import { QuorateError, QuorateErrors } from "../../src/base/errors/errors.js";
-import { draftFrom, freeClientPorts, isFreePort, type InitSources } from "../../src/cluster-file/init.js";
-import { writeSpec } from "../../src/cluster-file/write.js";
-import { read } from "./reading.js";
+import { QuorateError, QuorateErrors } from "../../src/base/errors/errors.ts";
+import { draftFrom, freeClientPorts, isFreePort, type InitSources } from "../../src/cluster-file/init.ts";
+import { writeSpec } from "../../src/cluster-file/write.ts";
+import { read } from "./reading.ts";
 
 const free = () => Promise.resolve(true);
 const nodes = "a=https://10.0.0.1:2380,b=https://10.0.0.2:2380,c=https://10.0.0.3:2380";

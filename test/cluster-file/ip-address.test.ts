@@ -1,7 +1,7 @@
 import * as net from "node:net";
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
-import { isIPv4, isIPv6 } from "../../src/cluster-file/address.js";
+import { isIPv4, isIPv6 } from "../../src/cluster-file/address.ts";
 
 const address = fc.oneof(fc.ipV4(), fc.ipV4Extended(), fc.ipV6());
 const edited = fc

@@ -1,5 +1,5 @@
 /** The committed schema of the cluster file, with the keywords that editors and the reference page use. */
-import { clusterJsonSchema } from "../../src/cluster-file/shape/check.js";
+import { clusterJsonSchema } from "../../src/cluster-file/shape/check.ts";
 
 export interface JsonSchema {
   readonly type?: string | readonly string[];

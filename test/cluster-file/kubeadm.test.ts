@@ -1,7 +1,7 @@
 /** `hosts: kubeadm`. */
 import { expect, it } from "vitest";
-import { platformOfCluster } from "../../src/platforms/of-cluster.js";
-import { problemsOf, read, three } from "./reading.js";
+import { platformOfCluster } from "../../src/platforms/of-cluster.ts";
+import { problemsOf, read, three } from "./reading.ts";
 
 const ofKubeadm = (extra = "", members?: string): string => three(`hosts: kubeadm\n${extra}`, members);
 

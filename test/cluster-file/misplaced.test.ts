@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { QuorateErrors } from "../../src/base/errors/errors.js";
-import { parseSpec } from "../../src/cluster-file/load.js";
+import { QuorateErrors } from "../../src/base/errors/errors.ts";
+import { parseSpec } from "../../src/cluster-file/load.ts";
 
 const parse = async (line: string) =>
   parseSpec(`name: a\nhosts: local\nmembers: { a: {}, b: {}, c: {} }\n${line}\n`, { file: "/a/cluster.yaml" });

@@ -1,7 +1,7 @@
-import { QuorateError, QuorateErrors } from "../../src/base/errors/errors.js";
-import type { ReadOptions } from "../../src/cluster-file/file-context.js";
-import { parseSpec, readSpec } from "../../src/cluster-file/load.js";
-import type { Spec } from "../../src/cluster-file/spec.js";
+import { QuorateError, QuorateErrors } from "../../src/base/errors/errors.ts";
+import type { ReadOptions } from "../../src/cluster-file/file-context.ts";
+import { parseSpec, readSpec } from "../../src/cluster-file/load.ts";
+import type { Spec } from "../../src/cluster-file/spec.ts";
 
 /** Options that do not depend on the machine. By default, no file exists. */
 export const baseOptions = {

@@ -1,6 +1,6 @@
 /** Renders the reference page of the cluster file from its JSON Schema and an example. */
-import { durationForms, sizeForms } from "../../src/cluster-file/quantities.js";
-import type { JsonSchema } from "./json-schema.js";
+import { durationForms, sizeForms } from "../../src/cluster-file/quantities.ts";
+import type { JsonSchema } from "./json-schema.ts";
 
 /** Text of docs/reference/cluster-file.md. */
 export function clusterFileReference(schema: JsonSchema, example: string): string {

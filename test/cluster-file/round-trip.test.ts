@@ -1,10 +1,10 @@
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
-import type { Draft } from "../../src/cluster-file/draft.js";
-import { readSpec } from "../../src/cluster-file/load.js";
-import { writeSpec } from "../../src/cluster-file/write.js";
-import { anyDraft, machine } from "./arbitraries.js";
-import { draftOf } from "./draft-of.js";
+import type { Draft } from "../../src/cluster-file/draft.ts";
+import { readSpec } from "../../src/cluster-file/load.ts";
+import { writeSpec } from "../../src/cluster-file/write.ts";
+import { anyDraft, machine } from "./arbitraries.ts";
+import { draftOf } from "./draft-of.ts";
 
 test("reads a written spec as the same spec", async () => {
   await fc.assert(

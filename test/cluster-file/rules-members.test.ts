@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { problemsOf, read, three, reported, warningsOf } from "./reading.js";
+import { problemsOf, read, three, reported, warningsOf } from "./reading.ts";
 
 const problemsIn = (text: string): string[] => reported(problemsOf(text));
 const names = "choose a name of letters, digits, dots and dashes";

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { problemsOf, read, three, reported } from "./reading.js";
+import { problemsOf, read, three, reported } from "./reading.ts";
 
 const problemsIn = (text: string): string[] => reported(problemsOf(text));
 const dial = "write an IP address or a host name that the other members can reach";

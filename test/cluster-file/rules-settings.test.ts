@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
-import { judgeVersion } from "../../src/base/versions/policy.js";
-import { everyFlag } from "../../src/cluster-file/flags/lines.js";
-import { forbiddenFlag } from "../../src/cluster-file/flags/forbidden.js";
-import { problemsOf, read, three, reported, warningsOf } from "./reading.js";
+import { judgeVersion } from "../../src/base/versions/policy.ts";
+import { everyFlag } from "../../src/cluster-file/flags/lines.ts";
+import { forbiddenFlag } from "../../src/cluster-file/flags/forbidden.ts";
+import { problemsOf, read, three, reported, warningsOf } from "./reading.ts";
 
 const etcd = (settings: string, version?: string): string =>
   three(`etcd:\n${version === undefined ? "" : `  version: ${version}\n`}  settings:\n    ${settings}\n`);

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { problemsOf, read, three } from "./reading.js";
+import { problemsOf, read, three } from "./reading.ts";
 
 const ca = "tls: { ca: { cert: /ca.pem, key: /ca-key.pem } }\n";
 const withFiles = { inspect: () => ({ kind: "file", worldWritable: false }) as const };

@@ -2,10 +2,10 @@ import { chmodSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:f
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { QuorateErrors } from "../../src/base/errors/errors.js";
-import { parseSpec } from "../../src/cluster-file/load.js";
-import { machine } from "./arbitraries.js";
-import { problemsOf, read, three, reported, type Overrides } from "./reading.js";
+import { QuorateErrors } from "../../src/base/errors/errors.ts";
+import { parseSpec } from "../../src/cluster-file/load.ts";
+import { machine } from "./arbitraries.ts";
+import { problemsOf, read, three, reported, type Overrides } from "./reading.ts";
 
 const problemsIn = (tls: string, overrides: Overrides = machine): string[] =>
   reported(problemsOf(three(`tls: ${tls}\n`), overrides));

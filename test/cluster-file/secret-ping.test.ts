@@ -1,7 +1,7 @@
 import { inspect } from "node:util";
 import { expect, test } from "vitest";
-import { parseSpec } from "../../src/cluster-file/load.js";
-import { withoutPingUrl } from "../../src/cluster-file/text/secret-ping.js";
+import { parseSpec } from "../../src/cluster-file/load.ts";
+import { withoutPingUrl } from "../../src/cluster-file/text/secret-ping.ts";
 
 const url = "https://deadman.example.org/s3cret";
 const head = "name: trial\nhosts: local\nmembers: { a: {}, b: {}, c: {} }\n";

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { parse } from "yaml";
-import { differingSections, withSections } from "../../src/cluster-file/text/sections.js";
+import { differingSections, withSections } from "../../src/cluster-file/text/sections.ts";
 
 test("comments, quotes, order and line ends make no difference", () => {
   const one = "name: a # ours\nbackup: { to: [x] }\n";

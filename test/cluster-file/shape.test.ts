@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { problemsOf, three, reported } from "./reading.js";
+import { problemsOf, three, reported } from "./reading.ts";
 
 const problemsIn = (text: string): string[] => reported(problemsOf(text));
 

@@ -2,9 +2,9 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
-import { QuorateError } from "../../src/base/errors/errors.js";
-import { loadSpec } from "../../src/cluster-file/load.js";
-import { problemsOf, read, three, reported } from "./reading.js";
+import { QuorateError } from "../../src/base/errors/errors.ts";
+import { loadSpec } from "../../src/cluster-file/load.ts";
+import { problemsOf, read, three, reported } from "./reading.ts";
 
 let folder: string;
 beforeEach(() => {

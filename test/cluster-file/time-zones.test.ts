@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { readConnectionText } from "../../src/cluster-file/load-connection.js";
+import { readConnectionText } from "../../src/cluster-file/load-connection.ts";
 
 const members = "members: { a: 10.0.0.1, b: 10.0.0.2, c: 10.0.0.3 }";
 const warningsOf = (text: string): string[] =>

@@ -4,12 +4,12 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { gatesOf } from "../../src/cluster-file/flags/gates.js";
-import { everyFlag } from "../../src/cluster-file/flags/lines.js";
-import { settingsFor, type Settings } from "../../src/cluster-file/flags/translate.js";
-import { effectiveSettings } from "../../src/engine/plan/etcd-settings.js";
-import { etcdFolder, minorVersions } from "../support/etcd-binaries.js";
-import { freePorts } from "../support/free-ports.js";
+import { gatesOf } from "../../src/cluster-file/flags/gates.ts";
+import { everyFlag } from "../../src/cluster-file/flags/lines.ts";
+import { settingsFor, type Settings } from "../../src/cluster-file/flags/translate.ts";
+import { effectiveSettings } from "../../src/engine/plan/etcd-settings.ts";
+import { etcdFolder, minorVersions } from "../support/etcd-binaries.ts";
+import { freePorts } from "../support/free-ports.ts";
 
 /** The first error of etcd, which reads flags in order. No version has the last flag, so etcd always exits. */
 function firstErrorOf(version: string, flags: readonly (readonly [string, string])[]): Promise<string> {

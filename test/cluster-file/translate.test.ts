@@ -7,11 +7,11 @@ import {
   readGates,
   booleanOf,
   writeGates,
-} from "../../src/cluster-file/flags/gates.js";
-import { everyFlag, flagsOf } from "../../src/cluster-file/flags/lines.js";
-import { canonicalFlagOf, keyOf, replacedFlagOf } from "../../src/cluster-file/flags/renamed.js";
-import { settingsFor, type Settings, type VersionSettings } from "../../src/cluster-file/flags/translate.js";
-import { law } from "../properties/law.js";
+} from "../../src/cluster-file/flags/gates.ts";
+import { everyFlag, flagsOf } from "../../src/cluster-file/flags/lines.ts";
+import { canonicalFlagOf, keyOf, replacedFlagOf } from "../../src/cluster-file/flags/renamed.ts";
+import { settingsFor, type Settings, type VersionSettings } from "../../src/cluster-file/flags/translate.ts";
+import { law } from "../properties/law.ts";
 
 const versions = ["3.4.23", "3.4.45", "3.5.0", "3.5.16", "3.5.30", "3.5.33", "3.6.5", "3.6.16", "3.7.1"] as const;
 

@@ -1,9 +1,9 @@
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
-import { parseAddress, urlOf } from "../../src/cluster-file/address.js";
-import { pathText, quoted } from "../../src/cluster-file/problem.js";
-import { formatDays, formatSize, goDuration, parseDuration, parseSize } from "../../src/cluster-file/quantities.js";
-import { nearest } from "../../src/cluster-file/text/nearest.js";
+import { parseAddress, urlOf } from "../../src/cluster-file/address.ts";
+import { pathText, quoted } from "../../src/cluster-file/problem.ts";
+import { formatDays, formatSize, goDuration, parseDuration, parseSize } from "../../src/cluster-file/quantities.ts";
+import { nearest } from "../../src/cluster-file/text/nearest.ts";
 
 test.each([
   ["100ms", 100],

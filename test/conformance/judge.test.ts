@@ -1,16 +1,16 @@
 import { beforeAll, describe, expect, it } from "vitest";
-import type { Evidence, Expectation } from "../../src/engine/conformance/expectation.js";
-import { deviationsFrom } from "../../src/engine/conformance/judge.js";
-import { unexpectedMembersIn } from "../../src/engine/conformance/unexpected-members.js";
-import { QuorateError } from "../../src/base/errors/errors.js";
-import type { MemberStatus } from "../../src/adapters/etcd/cluster.js";
-import type { Reachable } from "../../src/adapters/host/host.js";
-import type { Observation } from "../../src/engine/observe/observation.js";
-import type { Goal } from "../../src/engine/plan/plan.js";
-import { expectationOf, survey, type Survey } from "../../src/jobs/run/survey/survey.js";
-import { attempt } from "../fake/attempt.js";
-import { FakeWorld } from "../fake/fake-world.js";
-import { sampleSpec } from "../fake/sample-spec.js";
+import type { Evidence, Expectation } from "../../src/engine/conformance/expectation.ts";
+import { deviationsFrom } from "../../src/engine/conformance/judge.ts";
+import { unexpectedMembersIn } from "../../src/engine/conformance/unexpected-members.ts";
+import { QuorateError } from "../../src/base/errors/errors.ts";
+import type { MemberStatus } from "../../src/adapters/etcd/cluster.ts";
+import type { Reachable } from "../../src/adapters/host/host.ts";
+import type { Observation } from "../../src/engine/observe/observation.ts";
+import type { Goal } from "../../src/engine/plan/plan.ts";
+import { expectationOf, survey, type Survey } from "../../src/jobs/run/survey/survey.ts";
+import { attempt } from "../fake/attempt.ts";
+import { FakeWorld } from "../fake/fake-world.ts";
+import { sampleSpec } from "../fake/sample-spec.ts";
 
 /** Each test changes one thing in the observation of a healthy cluster of three. */
 describe("deviationsFrom", () => {

@@ -1,10 +1,10 @@
 /** Deviations that are reported in addition to a plan's problems: for an empty plan, and at the end of a run. */
 import { expect, it } from "vitest";
-import { problemLines } from "../../src/render/error-text.js";
-import { plain } from "../../src/render/style.js";
-import { deviates, transient } from "../../src/engine/conformance/deviation.js";
-import { problemsLeft, problemsOf } from "../../src/engine/conformance/problems.js";
-import type { Problem } from "../../src/engine/plan/plan.js";
+import { problemLines } from "../../src/render/error-text.ts";
+import { plain } from "../../src/render/style.ts";
+import { deviates, transient } from "../../src/engine/conformance/deviation.ts";
+import { problemsLeft, problemsOf } from "../../src/engine/conformance/problems.ts";
+import type { Problem } from "../../src/engine/plan/plan.ts";
 
 const reported = (member: string | undefined, severity: Problem["severity"] = "degraded"): Problem => ({
   ...{ code: "E_CA_WAITS", member, message: "", severity },

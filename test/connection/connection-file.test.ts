@@ -2,10 +2,10 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, it, onTestFinished } from "vitest";
-import type { QuorateErrors } from "../../src/base/errors/errors.js";
-import { specBehind, type Connection } from "../../src/cluster-file/connection.js";
-import { readConnectionText } from "../../src/cluster-file/load-connection.js";
-import { quorate } from "../cli/memory-terminal.js";
+import type { QuorateErrors } from "../../src/base/errors/errors.ts";
+import { specBehind, type Connection } from "../../src/cluster-file/connection.ts";
+import { readConnectionText } from "../../src/cluster-file/load-connection.ts";
+import { quorate } from "../cli/memory-terminal.ts";
 
 const read = (text: string, cwd = "/etc/q"): Connection =>
   readConnectionText(text, { file: "prod.yaml", cwd, env: { HOST: "b" } }).connection;

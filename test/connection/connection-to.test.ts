@@ -2,11 +2,11 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, it, onTestFinished } from "vitest";
-import { connectionTo, type ConnectionRequest } from "../../src/cluster-file/connection-to.js";
-import { specBehind } from "../../src/cluster-file/connection.js";
-import { openClusterApi } from "../../src/world/open.js";
-import { sampleSpec } from "../fake/sample-spec.js";
-import { testAuthority } from "../support/test-certificates.js";
+import { connectionTo, type ConnectionRequest } from "../../src/cluster-file/connection-to.ts";
+import { specBehind } from "../../src/cluster-file/connection.ts";
+import { openClusterApi } from "../../src/world/open.ts";
+import { sampleSpec } from "../fake/sample-spec.ts";
+import { testAuthority } from "../support/test-certificates.ts";
 
 it.each([
   ["127.0.0.1:2379", {}, "http://127.0.0.1:2379"],

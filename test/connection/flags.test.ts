@@ -5,13 +5,13 @@ import { join } from "node:path";
 import { PassThrough } from "node:stream";
 import { Command } from "commander";
 import { describe, expect, it, onTestFinished } from "vitest";
-import { accessFlagsOf, declareConnection } from "../../src/cli/connection/flags.js";
-import { withEtcdctlHabits } from "../../src/cli/connection/words.js";
-import { openSession, type CommonOptions } from "../../src/cli/session.js";
-import { contextOf } from "../../src/cli/world.js";
-import { connectionFlags } from "../../src/cluster-file/connection.js";
-import { collect } from "../cli/fake-terminal.js";
-import { parse, quorate } from "../cli/memory-terminal.js";
+import { accessFlagsOf, declareConnection } from "../../src/cli/connection/flags.ts";
+import { withEtcdctlHabits } from "../../src/cli/connection/words.ts";
+import { openSession, type CommonOptions } from "../../src/cli/session.ts";
+import { contextOf } from "../../src/cli/world.ts";
+import { connectionFlags } from "../../src/cluster-file/connection.ts";
+import { collect } from "../cli/fake-terminal.ts";
+import { parse, quorate } from "../cli/memory-terminal.ts";
 
 interface Setting {
   readonly env?: Readonly<Record<string, string>>;

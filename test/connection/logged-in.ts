@@ -1,15 +1,15 @@
 /** The API of an etcd for a login, closed when the test ends. */
 import { setTimeout as pause } from "node:timers/promises";
 import { onTestFinished } from "vitest";
-import { openCluster } from "../../src/adapters/etcd/grpc-cluster.js";
-import { Secret } from "../../src/adapters/pki/secret.js";
-import type { Connection } from "../../src/cluster-file/connection.js";
-import type { Login } from "../../src/cluster-file/login.js";
-import { health } from "../../src/jobs/connect/ask-health.js";
-import { clusterOptionsOf, openLoginFiles } from "../../src/world/login-files.js";
-import type { ConnectionWorld } from "../../src/world/world.js";
-import type { ClusterVerdict } from "../../src/engine/observe/verdict.js";
-import type { RealEtcd } from "../support/real-etcd.js";
+import { openCluster } from "../../src/adapters/etcd/grpc-cluster.ts";
+import { Secret } from "../../src/adapters/pki/secret.ts";
+import type { Connection } from "../../src/cluster-file/connection.ts";
+import type { Login } from "../../src/cluster-file/login.ts";
+import { health } from "../../src/jobs/connect/ask-health.ts";
+import { clusterOptionsOf, openLoginFiles } from "../../src/world/login-files.ts";
+import type { ConnectionWorld } from "../../src/world/world.ts";
+import type { ClusterVerdict } from "../../src/engine/observe/verdict.ts";
+import type { RealEtcd } from "../support/real-etcd.ts";
 
 export interface LoggedIn {
   readonly connection: Connection;

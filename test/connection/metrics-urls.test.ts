@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { connectionTo } from "../../src/cluster-file/connection-to.js";
-import { metricsUrlAt } from "../../src/cluster-file/metrics-urls.js";
+import { connectionTo } from "../../src/cluster-file/connection-to.ts";
+import { metricsUrlAt } from "../../src/cluster-file/metrics-urls.ts";
 
 test.each([
   ["a:2379", "http://b:2381,http://a:2381", "http://a:2379", "http://a:2381"],

@@ -2,13 +2,13 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { SecuredCluster } from "../auth/secured-cluster.js";
-import { quorate } from "../cli/memory-terminal.js";
-import { said } from "../cli/quorate.js";
-import { openClient } from "../etcd-client/client.js";
-import { freePorts } from "../support/free-ports.js";
-import { realEtcd, type RealEtcd } from "../support/real-etcd.js";
-import { until } from "../support/until.js";
+import { SecuredCluster } from "../auth/secured-cluster.ts";
+import { quorate } from "../cli/memory-terminal.ts";
+import { said } from "../cli/quorate.ts";
+import { openClient } from "../etcd-client/client.ts";
+import { freePorts } from "../support/free-ports.ts";
+import { realEtcd, type RealEtcd } from "../support/real-etcd.ts";
+import { until } from "../support/until.ts";
 
 async function started(args: readonly string[], start = true): Promise<RealEtcd> {
   const etcd = await realEtcd({ version: "3.5.30", tls: false, args, start });

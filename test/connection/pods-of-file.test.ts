@@ -1,14 +1,14 @@
 /** Advice for pods that a connection file names. */
 import { expect, test, vi } from "vitest";
-import type { Connection } from "../../src/cluster-file/connection.js";
-import { adviseOnRehearsals } from "../../src/engine/diagnosis/advice/rehearsals.js";
-import { accessTo } from "../../src/engine/diagnosis/evidence/access.js";
-import { siteOf } from "../../src/engine/diagnosis/site-of.js";
-import { withMembersFound } from "../../src/jobs/connect/workload/of-file.js";
-import { siteOfCluster } from "../../src/platforms/of-cluster.js";
-import { kubectl } from "../../src/platforms/statefulset/pods.js";
+import type { Connection } from "../../src/cluster-file/connection.ts";
+import { adviseOnRehearsals } from "../../src/engine/diagnosis/advice/rehearsals.ts";
+import { accessTo } from "../../src/engine/diagnosis/evidence/access.ts";
+import { siteOf } from "../../src/engine/diagnosis/site-of.ts";
+import { withMembersFound } from "../../src/jobs/connect/workload/of-file.ts";
+import { siteOfCluster } from "../../src/platforms/of-cluster.ts";
+import { kubectl } from "../../src/platforms/statefulset/pods.ts";
 
-vi.mock("../../src/jobs/connect/workload/find-workload.js", () => {
+vi.mock("../../src/jobs/connect/workload/find-workload.ts", () => {
   const place = { kind: "pod", kubectl: { context: "prod" }, namespace: "shop", pod: "etcd-0", container: "etcd" };
   const found = {
     name: "etcd",

@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { expect, it, onTestFinished } from "vitest";
-import { findPreset, rancherData, type Preset } from "../../src/jobs/connect/here/presets.js";
+import { findPreset, rancherData, type Preset } from "../../src/jobs/connect/here/presets.ts";
 
 type Files = Readonly<Record<string, string>>;
 

@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, it } from "vitest";
-import { quorate } from "../cli/memory-terminal.js";
+import { quorate } from "../cli/memory-terminal.ts";
 
 const cwd = mkdtempSync(join(tmpdir(), "quorate-serve-"));
 writeFileSync(join(cwd, "one.yaml"), "endpoints: [127.0.0.1:1]\nbackup: { to: [vault], every: 1h }\n");

@@ -1,10 +1,10 @@
 /** `status` and `advise` of real members whose advertised URLs cannot be dialled, as behind a forwarded port. */
 import { afterAll, beforeAll, expect, it, onTestFinished } from "vitest";
-import { answers } from "../cli/output.js";
-import { quorate } from "../cli/memory-terminal.js";
-import { freePorts } from "../support/free-ports.js";
-import { realEtcd, type RealEtcd } from "../support/real-etcd.js";
-import { tcpBalancer } from "../support/tcp-balancer.js";
+import { answers } from "../cli/output.ts";
+import { quorate } from "../cli/memory-terminal.ts";
+import { freePorts } from "../support/free-ports.ts";
+import { realEtcd, type RealEtcd } from "../support/real-etcd.ts";
+import { tcpBalancer } from "../support/tcp-balancer.ts";
 
 const quotas = [100, 200, 300].map((mebibytes) => String(mebibytes * 2 ** 20));
 

@@ -1,9 +1,9 @@
 /** `status` of etcd 3.1 to 3.3, whose answers lack fields. */
 import { expect, it, onTestFinished } from "vitest";
-import { quorate } from "../cli/memory-terminal.js";
-import { answers } from "../cli/output.js";
-import { needOldEtcd } from "../support/old-etcd.js";
-import { realEtcd } from "../support/real-etcd.js";
+import { quorate } from "../cli/memory-terminal.ts";
+import { answers } from "../cli/output.ts";
+import { needOldEtcd } from "../support/old-etcd.ts";
+import { realEtcd } from "../support/real-etcd.ts";
 
 it.each(needOldEtcd())("%s has the ID that its etcdctl prints, and no lag or size is made up", async (version) => {
   const etcd = await realEtcd({ version, tls: false });

@@ -1,24 +1,24 @@
 /** Errors about members in containers advise commands that exist there, with the real names. */
 import { expect, test } from "vitest";
-import type { FoundContainer } from "../../src/adapters/host/host.js";
-import { QuorateError } from "../../src/base/errors/errors.js";
-import { specOfWorkload } from "../../src/cluster-file/workload-spec.js";
-import { diagnose } from "../../src/engine/diagnosis/diagnose.js";
-import { accessTo } from "../../src/engine/diagnosis/evidence/access.js";
-import { repairFor } from "../../src/engine/diagnosis/repair.js";
-import { goalFor } from "../../src/engine/plan/goals/goals.js";
-import { hazards } from "../../src/engine/plan/hazards.js";
-import { noUpkeep } from "../../src/engine/plan/upkeep.js";
-import { deniedData } from "../../src/engine/recovery/denied-data.js";
-import { stopAll } from "../../src/engine/recovery/situation.js";
-import { adviceFor, originAt, withAdviceFor } from "../../src/platforms/of-cluster.js";
-import { clustersOf } from "../../src/jobs/connect/workload/clusters.js";
-import { connectionOf } from "../../src/jobs/connect/workload/connection.js";
-import { readStart } from "../../src/jobs/connect/workload/read-start.js";
-import { logOf } from "../doctor/sample-evidence.js";
-import { observationOf } from "../plan/observed.js";
-import { otherwise } from "../plan/world-of.js";
-import { container, memberFlags, pod } from "./found.js";
+import type { FoundContainer } from "../../src/adapters/host/host.ts";
+import { QuorateError } from "../../src/base/errors/errors.ts";
+import { specOfWorkload } from "../../src/cluster-file/workload-spec.ts";
+import { diagnose } from "../../src/engine/diagnosis/diagnose.ts";
+import { accessTo } from "../../src/engine/diagnosis/evidence/access.ts";
+import { repairFor } from "../../src/engine/diagnosis/repair.ts";
+import { goalFor } from "../../src/engine/plan/goals/goals.ts";
+import { hazards } from "../../src/engine/plan/hazards.ts";
+import { noUpkeep } from "../../src/engine/plan/upkeep.ts";
+import { deniedData } from "../../src/engine/recovery/denied-data.ts";
+import { stopAll } from "../../src/engine/recovery/situation.ts";
+import { adviceFor, originAt, withAdviceFor } from "../../src/platforms/of-cluster.ts";
+import { clustersOf } from "../../src/jobs/connect/workload/clusters.ts";
+import { connectionOf } from "../../src/jobs/connect/workload/connection.ts";
+import { readStart } from "../../src/jobs/connect/workload/read-start.ts";
+import { logOf } from "../doctor/sample-evidence.ts";
+import { observationOf } from "../plan/observed.ts";
+import { otherwise } from "../plan/world-of.ts";
+import { container, memberFlags, pod } from "./found.ts";
 
 async function specOf(found: FoundContainer[]) {
   const [cluster] = clustersOf(await Promise.all(found.map(readStart)));

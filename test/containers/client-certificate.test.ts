@@ -3,9 +3,9 @@ import { execFileSync } from "node:child_process";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { readTrust } from "../../src/jobs/connect/workload/connection.js";
-import { testFolder } from "../backup/stores.js";
-import { testAuthority } from "../support/test-certificates.js";
+import { readTrust } from "../../src/jobs/connect/workload/connection.ts";
+import { testFolder } from "../backup/stores.ts";
+import { testAuthority } from "../support/test-certificates.ts";
 
 test.each([
   ["serverAuth,clientAuth", "own", "server"],

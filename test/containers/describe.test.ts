@@ -1,15 +1,15 @@
 /** What is made of the containers that were found. */
 import { inspect } from "node:util";
 import { describe, expect, test } from "vitest";
-import type { FoundContainer } from "../../src/adapters/host/host.js";
-import { specOfWorkload } from "../../src/cluster-file/workload-spec.js";
-import { placeInContainer } from "../../src/jobs/upgrade/check/places.js";
-import { clustersOf } from "../../src/jobs/connect/workload/clusters.js";
-import { connectionOf } from "../../src/jobs/connect/workload/connection.js";
-import { membersOf } from "../../src/jobs/connect/workload/members.js";
-import { readStart } from "../../src/jobs/connect/workload/read-start.js";
-import { container, memberFlags, pod } from "./found.js";
-import { runsEtcd } from "../../src/cluster-file/runs-etcd.js";
+import type { FoundContainer } from "../../src/adapters/host/host.ts";
+import { specOfWorkload } from "../../src/cluster-file/workload-spec.ts";
+import { placeInContainer } from "../../src/jobs/upgrade/check/places.ts";
+import { clustersOf } from "../../src/jobs/connect/workload/clusters.ts";
+import { connectionOf } from "../../src/jobs/connect/workload/connection.ts";
+import { membersOf } from "../../src/jobs/connect/workload/members.ts";
+import { readStart } from "../../src/jobs/connect/workload/read-start.ts";
+import { container, memberFlags, pod } from "./found.ts";
+import { runsEtcd } from "../../src/cluster-file/runs-etcd.ts";
 
 const clusters = async (found: FoundContainer[]) => clustersOf(await Promise.all(found.map(readStart)));
 const connect = async (...found: FoundContainer[]) =>

@@ -1,6 +1,6 @@
 /** What follows from `inspect` for a drill, and for a helper under SELinux. */
 import { expect, test } from "vitest";
-import { labelOptions, stateOf, type Inspected } from "../../src/adapters/host/places/container/engine/inspected.js";
+import { labelOptions, stateOf, type Inspected } from "../../src/adapters/host/places/container/engine/inspected.ts";
 
 const plain: Inspected = { Name: "/kv", State: { Status: "running" }, Config: { Image: "etcd" } };
 const ProcessLabel = "system_u:system_r:container_t:s0:c1,c2";

@@ -1,13 +1,13 @@
 /** doctor reads the volume of each member that does not serve, and knows a pod that has no node. */
 import { expect, test } from "vitest";
-import type { Host } from "../../src/adapters/host/host.js";
-import { QuorateError } from "../../src/base/errors/errors.js";
-import type { Container, ContainerState } from "../../src/adapters/host/places/container/container.js";
-import type { MemberEvidence } from "../../src/engine/diagnosis/evidence/cluster-evidence.js";
-import { examineContainers } from "../../src/jobs/doctor/examine-containers.js";
-import { connectionOf } from "../../src/jobs/connect/workload/connection.js";
-import { readStart } from "../../src/jobs/connect/workload/read-start.js";
-import { pod } from "./found.js";
+import type { Host } from "../../src/adapters/host/host.ts";
+import { QuorateError } from "../../src/base/errors/errors.ts";
+import type { Container, ContainerState } from "../../src/adapters/host/places/container/container.ts";
+import type { MemberEvidence } from "../../src/engine/diagnosis/evidence/cluster-evidence.ts";
+import { examineContainers } from "../../src/jobs/doctor/examine-containers.ts";
+import { connectionOf } from "../../src/jobs/connect/workload/connection.ts";
+import { readStart } from "../../src/jobs/connect/workload/read-start.ts";
+import { pod } from "./found.ts";
 
 function unused(): never {
   throw new Error("an examination does not call this");

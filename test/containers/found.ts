@@ -1,5 +1,5 @@
 /** Containers as an engine or Kubernetes reports them. */
-import type { FoundContainer } from "../../src/adapters/host/host.js";
+import type { FoundContainer } from "../../src/adapters/host/host.ts";
 
 export interface Written extends Partial<FoundContainer> {
   environment?: Record<string, string>;

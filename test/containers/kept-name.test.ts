@@ -1,7 +1,7 @@
 /** The DNS name of a stopped pod. */
 import { expect, test } from "vitest";
-import { KeptName } from "../../src/adapters/host/places/container/pod/kept-name.js";
-import { kubectlFailure, type Kubectl } from "../../src/adapters/host/places/container/pod/kubectl.js";
+import { KeptName } from "../../src/adapters/host/places/container/pod/kept-name.ts";
+import { kubectlFailure, type Kubectl } from "../../src/adapters/host/places/container/pod/kubectl.ts";
 
 function memberWith(script: string) {
   const container = { name: "etcd", image: "etcd", command: ["sh", "-c", script] };

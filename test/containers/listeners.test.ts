@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
-import { podRouteTo } from "../../src/adapters/host/places/container/listeners.js";
-import { metricsListenersOf } from "../../src/cluster-file/metrics-urls.js";
-import { membersOf } from "../../src/jobs/connect/workload/members.js";
-import { readStart } from "../../src/jobs/connect/workload/read-start.js";
-import { pod } from "./found.js";
+import { podRouteTo } from "../../src/adapters/host/places/container/listeners.ts";
+import { metricsListenersOf } from "../../src/cluster-file/metrics-urls.ts";
+import { membersOf } from "../../src/jobs/connect/workload/members.ts";
+import { readStart } from "../../src/jobs/connect/workload/read-start.ts";
+import { pod } from "./found.ts";
 
 test.each([
   ["http://0.0.0.0:2379", "0.0.0.0", ["forward", "forward", "forward"]],

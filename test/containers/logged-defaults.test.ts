@@ -1,11 +1,11 @@
 import { execFileSync } from "node:child_process";
 import { expect, test } from "vitest";
-import { specOfWorkload } from "../../src/cluster-file/workload-spec.js";
-import { joinsOnSnapshot } from "../../src/engine/steps/first-log.js";
-import { connectionOf } from "../../src/jobs/connect/workload/connection.js";
-import { membersOf } from "../../src/jobs/connect/workload/members.js";
-import { readStart } from "../../src/jobs/connect/workload/read-start.js";
-import { pod } from "./found.js";
+import { specOfWorkload } from "../../src/cluster-file/workload-spec.ts";
+import { joinsOnSnapshot } from "../../src/engine/steps/first-log.ts";
+import { connectionOf } from "../../src/jobs/connect/workload/connection.ts";
+import { membersOf } from "../../src/jobs/connect/workload/members.ts";
+import { readStart } from "../../src/jobs/connect/workload/read-start.ts";
+import { pod } from "./found.ts";
 
 test.each([
   ["http://localhost:2380", ["/start.sh"], {}],

@@ -2,10 +2,10 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { demandForwarding } from "../../src/adapters/host/places/container/pod/forward.js";
-import { Kubectl } from "../../src/adapters/host/places/container/pod/kubectl.js";
-import { findWorkload } from "../../src/jobs/connect/workload/find-workload.js";
-import { mockEngine } from "./mock-engine.js";
+import { demandForwarding } from "../../src/adapters/host/places/container/pod/forward.ts";
+import { Kubectl } from "../../src/adapters/host/places/container/pod/kubectl.ts";
+import { findWorkload } from "../../src/jobs/connect/workload/find-workload.ts";
+import { mockEngine } from "./mock-engine.ts";
 
 const peerVariable = "ETCD_INITIAL_ADVERTISE_PEER_URLS";
 

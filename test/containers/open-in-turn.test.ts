@@ -1,6 +1,6 @@
 import { setImmediate as turn } from "node:timers/promises";
 import { expect, test } from "vitest";
-import { openInTurn } from "../../src/jobs/connect/workload/open-in-turn.js";
+import { openInTurn } from "../../src/jobs/connect/workload/open-in-turn.ts";
 
 type Starts = Record<string, string | undefined>;
 

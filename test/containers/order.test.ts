@@ -3,10 +3,10 @@ import { existsSync, mkdirSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { ContainerHost } from "../../src/adapters/host/places/container/container-host.js";
-import type { OpenedContainer } from "../../src/adapters/host/places/container/runtime.js";
-import { openLocalShell } from "../../src/adapters/host/local-host.js";
-import type { WorkloadMember } from "../../src/cluster-file/workload.js";
+import { ContainerHost } from "../../src/adapters/host/places/container/container-host.ts";
+import type { OpenedContainer } from "../../src/adapters/host/places/container/runtime.ts";
+import { openLocalShell } from "../../src/adapters/host/local-host.ts";
+import type { WorkloadMember } from "../../src/cluster-file/workload.ts";
 
 /** @param runtime what the runtime does for a stop or a start */
 function hostWith(runtime: (data: string) => Promise<void>) {

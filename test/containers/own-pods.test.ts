@@ -1,12 +1,12 @@
 /** quorate's own pods under SELinux, a service mesh and an image policy. kubectl is an imitation. */
 import { describe, expect, onTestFinished, test, vi } from "vitest";
-import { guardedHelper } from "../../src/adapters/host/places/container/guarded-volume.js";
-import { versionsInImage } from "../../src/adapters/host/places/container/pod/image-trial.js";
-import { Kubectl, kubectlFailure } from "../../src/adapters/host/places/container/pod/kubectl.js";
-import type { ContainerStatus, Pod, PodSpec } from "../../src/adapters/host/places/container/pod/objects.js";
-import { openPods } from "../../src/adapters/host/places/container/pod/open.js";
-import type { HelperRequest } from "../../src/adapters/host/places/container/runtime.js";
-import type { PodPlace } from "../../src/cluster-file/workload.js";
+import { guardedHelper } from "../../src/adapters/host/places/container/guarded-volume.ts";
+import { versionsInImage } from "../../src/adapters/host/places/container/pod/image-trial.ts";
+import { Kubectl, kubectlFailure } from "../../src/adapters/host/places/container/pod/kubectl.ts";
+import type { ContainerStatus, Pod, PodSpec } from "../../src/adapters/host/places/container/pod/objects.ts";
+import { openPods } from "../../src/adapters/host/places/container/pod/open.ts";
+import type { HelperRequest } from "../../src/adapters/host/places/container/runtime.ts";
+import type { PodPlace } from "../../src/cluster-file/workload.ts";
 
 type State = NonNullable<ContainerStatus["state"]>;
 

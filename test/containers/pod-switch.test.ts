@@ -1,10 +1,10 @@
 /** The stop and the start of a pod under admission policies, and pods that their StatefulSet holds back. */
 import { describe, expect, test } from "vitest";
-import { kubectlFailure, type Kubectl } from "../../src/adapters/host/places/container/pod/kubectl.js";
-import type { Pod, StatefulSet } from "../../src/adapters/host/places/container/pod/objects.js";
-import { effectsOfHook, imageOf } from "../../src/adapters/host/places/container/pod/pod-state.js";
-import { PodSwitch } from "../../src/adapters/host/places/container/pod/pod-switch.js";
-import { hasRollout, podsOfSet, waitingPod } from "../../src/adapters/host/places/container/pod/stateful-set.js";
+import { kubectlFailure, type Kubectl } from "../../src/adapters/host/places/container/pod/kubectl.ts";
+import type { Pod, StatefulSet } from "../../src/adapters/host/places/container/pod/objects.ts";
+import { effectsOfHook, imageOf } from "../../src/adapters/host/places/container/pod/pod-state.ts";
+import { PodSwitch } from "../../src/adapters/host/places/container/pod/pod-switch.ts";
+import { hasRollout, podsOfSet, waitingPod } from "../../src/adapters/host/places/container/pod/stateful-set.ts";
 
 const image = "example.org:5000/etcd:3.5.30";
 

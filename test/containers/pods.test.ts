@@ -1,10 +1,10 @@
 /** Kubernetes' objects, as kubectl prints them. */
 import { describe, expect, test } from "vitest";
-import { manifestOf } from "../../src/adapters/host/places/container/pod/volume-pod.js";
-import { kubectlFailure, type Kubectl } from "../../src/adapters/host/places/container/pod/kubectl.js";
-import type { ContainerStatus, Pod, PodContainer } from "../../src/adapters/host/places/container/pod/objects.js";
-import { environmentOf, KeyStore, mountedFile } from "../../src/adapters/host/places/container/pod/pod-content.js";
-import { imageOf, startPatch, stateOf, stopPatch } from "../../src/adapters/host/places/container/pod/pod-state.js";
+import { manifestOf } from "../../src/adapters/host/places/container/pod/volume-pod.ts";
+import { kubectlFailure, type Kubectl } from "../../src/adapters/host/places/container/pod/kubectl.ts";
+import type { ContainerStatus, Pod, PodContainer } from "../../src/adapters/host/places/container/pod/objects.ts";
+import { environmentOf, KeyStore, mountedFile } from "../../src/adapters/host/places/container/pod/pod-content.ts";
+import { imageOf, startPatch, stateOf, stopPatch } from "../../src/adapters/host/places/container/pod/pod-state.ts";
 
 const now = Date.parse("2026-01-01T00:10:00Z");
 const digest = "example.org/etcd@sha256:ab";

@@ -2,19 +2,19 @@
 import { mkdirSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { expect, test } from "vitest";
-import { Engine } from "../../src/adapters/host/places/container/engine/engine.js";
-import { recordProject } from "../../src/adapters/records/project-records.js";
-import { digestOf } from "../../src/base/files/digest.js";
-import { clusterFolder } from "../../src/base/files/user-state-folder.js";
-import { readCatalogue } from "../../src/data/backup/catalogue.js";
-import { chooseBackup } from "../../src/data/backup/choose.js";
-import { noteLastTaken } from "../../src/data/backup/last-taken.js";
-import { clustersOf } from "../../src/jobs/connect/workload/clusters.js";
-import { connectionOf } from "../../src/jobs/connect/workload/connection.js";
-import { readStart } from "../../src/jobs/connect/workload/read-start.js";
-import { putBackup, storeWith } from "../backup/stores.js";
-import { testFolder } from "../pki/test-folder.js";
-import { container, memberFlags } from "./found.js";
+import { Engine } from "../../src/adapters/host/places/container/engine/engine.ts";
+import { recordProject } from "../../src/adapters/records/project-records.ts";
+import { digestOf } from "../../src/base/files/digest.ts";
+import { clusterFolder } from "../../src/base/files/user-state-folder.ts";
+import { readCatalogue } from "../../src/data/backup/catalogue.ts";
+import { chooseBackup } from "../../src/data/backup/choose.ts";
+import { noteLastTaken } from "../../src/data/backup/last-taken.ts";
+import { clustersOf } from "../../src/jobs/connect/workload/clusters.ts";
+import { connectionOf } from "../../src/jobs/connect/workload/connection.ts";
+import { readStart } from "../../src/jobs/connect/workload/read-start.ts";
+import { putBackup, storeWith } from "../backup/stores.ts";
+import { testFolder } from "../pki/test-folder.ts";
+import { container, memberFlags } from "./found.ts";
 
 /** As every release has named it. */
 const plainKey = `docker-${digestOf("host docker").slice(0, 8)}`;

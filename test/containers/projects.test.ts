@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { clustersOf, containerName, undecidedProjects } from "../../src/jobs/connect/workload/clusters.js";
-import { readStart } from "../../src/jobs/connect/workload/read-start.js";
-import { container, memberFlags } from "./found.js";
+import { clustersOf, containerName, undecidedProjects } from "../../src/jobs/connect/workload/clusters.ts";
+import { readStart } from "../../src/jobs/connect/workload/read-start.ts";
+import { container, memberFlags } from "./found.ts";
 
 const withPeers = "--listen-peer-urls=http://0.0.0.0:2380";
 

@@ -4,8 +4,8 @@ import { mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test, vi } from "vitest";
-import { openLocalShell } from "../../src/adapters/host/local-host.js";
-import { readSparse } from "../../src/adapters/host/places/container/read-sparse.js";
+import { openLocalShell } from "../../src/adapters/host/local-host.ts";
+import { readSparse } from "../../src/adapters/host/places/container/read-sparse.ts";
 
 const length = 2 ** 20;
 const head = 2 ** 17;

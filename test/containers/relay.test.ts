@@ -5,10 +5,10 @@ import { connect } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test, vi } from "vitest";
-import { Kubectl } from "../../src/adapters/host/places/container/pod/kubectl.js";
-import { helperPod } from "../../src/adapters/host/places/container/pod/volume-pod.js";
-import { Relay, relayRequest } from "../../src/adapters/host/places/container/relay.js";
-import { HelperShell } from "../../src/adapters/host/places/container/volume-shell.js";
+import { Kubectl } from "../../src/adapters/host/places/container/pod/kubectl.ts";
+import { helperPod } from "../../src/adapters/host/places/container/pod/volume-pod.ts";
+import { Relay, relayRequest } from "../../src/adapters/host/places/container/relay.ts";
+import { HelperShell } from "../../src/adapters/host/places/container/volume-shell.ts";
 
 test("each connection to a relay gets its own nc, and only the bytes of its two ends", async () => {
   const directory = mkdtempSync(join(tmpdir(), "quorate-relay-"));

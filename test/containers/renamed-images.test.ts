@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import type { ContainerState } from "../../src/adapters/host/places/container/container.js";
-import { QuorateError } from "../../src/base/errors/errors.js";
-import { renamedImages } from "../../src/jobs/run/side-effects.js";
+import type { ContainerState } from "../../src/adapters/host/places/container/container.ts";
+import { QuorateError } from "../../src/base/errors/errors.ts";
+import { renamedImages } from "../../src/jobs/run/side-effects.ts";
 
 async function stateOf(member: string): Promise<Pick<ContainerState, "renamedImage">> {
   if (member === "c") throw new QuorateError("E_CONTAINER", "there is no pod c");

@@ -4,15 +4,15 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { create } from "tar";
 import { expect, onTestFinished, test } from "vitest";
-import { searchEngines } from "../../src/adapters/host/places/container/engine/find.js";
-import { machineAt } from "../../src/adapters/host/places/container/engine/machine.js";
-import type { Inspected } from "../../src/adapters/host/places/container/engine/inspected.js";
-import { wayTo } from "../../src/adapters/host/places/container/engine/way.js";
-import { openContainers } from "../../src/adapters/host/places/container/open-containers.js";
-import { findWorkload } from "../../src/jobs/connect/workload/find-workload.js";
-import { isOther } from "../../src/world/strangers.js";
-import { mockEngine, type MockContainer } from "./mock-engine.js";
-import { dialTarget } from "../../src/cluster-file/route.js";
+import { searchEngines } from "../../src/adapters/host/places/container/engine/find.ts";
+import { machineAt } from "../../src/adapters/host/places/container/engine/machine.ts";
+import type { Inspected } from "../../src/adapters/host/places/container/engine/inspected.ts";
+import { wayTo } from "../../src/adapters/host/places/container/engine/way.ts";
+import { openContainers } from "../../src/adapters/host/places/container/open-containers.ts";
+import { findWorkload } from "../../src/jobs/connect/workload/find-workload.ts";
+import { isOther } from "../../src/world/strangers.ts";
+import { mockEngine, type MockContainer } from "./mock-engine.ts";
+import { dialTarget } from "../../src/cluster-file/route.ts";
 
 const listening = (host: string): string[] => ["--name=a", `--listen-client-urls=http://${host}:2379`];
 const publishedAt = (HostIp: string): MockContainer => ({

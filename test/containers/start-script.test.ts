@@ -1,13 +1,13 @@
 /** A container that runs, while its start script has not come to etcd. */
 import { expect, test, vi } from "vitest";
-import type { Workload } from "../../src/cluster-file/workload.js";
-import type { ClusterEvidence, MemberEvidence } from "../../src/engine/diagnosis/evidence/cluster-evidence.js";
-import { digestLines } from "../../src/engine/diagnosis/evidence/log/digest/digest-lines.js";
-import { processExited } from "../../src/engine/diagnosis/judges/ending/process-exited.js";
-import { runs } from "../../src/engine/diagnosis/judges/peers/member-state.js";
-import { examineContainers } from "../../src/jobs/doctor/examine-containers.js";
-import type { Containers } from "../../src/world/world.js";
-import { pod } from "./found.js";
+import type { Workload } from "../../src/cluster-file/workload.ts";
+import type { ClusterEvidence, MemberEvidence } from "../../src/engine/diagnosis/evidence/cluster-evidence.ts";
+import { digestLines } from "../../src/engine/diagnosis/evidence/log/digest/digest-lines.ts";
+import { processExited } from "../../src/engine/diagnosis/judges/ending/process-exited.ts";
+import { runs } from "../../src/engine/diagnosis/judges/peers/member-state.ts";
+import { examineContainers } from "../../src/jobs/doctor/examine-containers.ts";
+import type { Containers } from "../../src/world/world.ts";
+import { pod } from "./found.ts";
 
 const said = (text: string) => `etcd 09:34:37.24 INFO  ==> ${text}`;
 const setup = said("** Starting etcd setup **");

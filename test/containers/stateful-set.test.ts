@@ -3,11 +3,11 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { diagnose } from "../../src/engine/diagnosis/diagnose.js";
-import { repairFor } from "../../src/engine/diagnosis/repair.js";
-import { quorate, type Said } from "../cli/memory-terminal.js";
-import { jsonLine, read } from "../doctor/logs/reading.js";
-import { healthy } from "../doctor/sample-evidence.js";
+import { diagnose } from "../../src/engine/diagnosis/diagnose.ts";
+import { repairFor } from "../../src/engine/diagnosis/repair.ts";
+import { quorate, type Said } from "../cli/memory-terminal.ts";
+import { jsonLine, read } from "../doctor/logs/reading.ts";
+import { healthy } from "../doctor/sample-evidence.ts";
 
 const urlOf = (pod: string): string => `http://${pod}.etcd.shop.svc:2380`;
 

@@ -1,11 +1,11 @@
 /** A real etcd at the address of a container that a script makes up. */
 import { afterAll, beforeAll, expect, it, onTestFinished } from "vitest";
-import type { MemberStatus } from "../../src/adapters/etcd/cluster.js";
-import { openCluster } from "../../src/adapters/etcd/grpc-cluster.js";
-import { findWorkload } from "../../src/jobs/connect/workload/find-workload.js";
-import { openWorkload } from "../../src/world/open-workload.js";
-import { realEtcd, type RealEtcd } from "../support/real-etcd.js";
-import { mockEngine } from "./mock-engine.js";
+import type { MemberStatus } from "../../src/adapters/etcd/cluster.ts";
+import { openCluster } from "../../src/adapters/etcd/grpc-cluster.ts";
+import { findWorkload } from "../../src/jobs/connect/workload/find-workload.ts";
+import { openWorkload } from "../../src/world/open-workload.ts";
+import { realEtcd, type RealEtcd } from "../support/real-etcd.ts";
+import { mockEngine } from "./mock-engine.ts";
 
 let etcd: RealEtcd;
 

@@ -1,10 +1,10 @@
 /** Services of Swarm: their lasting names, and when a stop is safe. Several nodes exist only here. */
 import { expect, test } from "vitest";
-import type { Inspected } from "../../src/adapters/host/places/container/engine/inspected.js";
-import { hasComeToRest, movedTo, stopRefusal } from "../../src/adapters/host/places/container/engine/swarm-objects.js";
-import type { ServiceObject, SwarmNode } from "../../src/adapters/host/places/container/engine/swarm-objects.js";
-import { containersOf, failuresIn } from "../../src/adapters/host/places/container/engine/tasks.js";
-import { lastingNameOf, stoppingConstraint } from "../../src/cluster-file/swarm-task.js";
+import type { Inspected } from "../../src/adapters/host/places/container/engine/inspected.ts";
+import { hasComeToRest, movedTo, stopRefusal } from "../../src/adapters/host/places/container/engine/swarm-objects.ts";
+import type { ServiceObject, SwarmNode } from "../../src/adapters/host/places/container/engine/swarm-objects.ts";
+import { containersOf, failuresIn } from "../../src/adapters/host/places/container/engine/tasks.ts";
+import { lastingNameOf, stoppingConstraint } from "../../src/cluster-file/swarm-task.ts";
 
 const id = (letter: string): string => letter.repeat(25);
 

@@ -1,10 +1,10 @@
 /** The result of a repair says when clients must still wait for a readiness probe. */
 import { expect, test } from "vitest";
-import { QuorateError } from "../../src/base/errors/errors.js";
-import type { Connection } from "../../src/cluster-file/connection.js";
-import type { WorkloadMember } from "../../src/cluster-file/workload.js";
-import type { Problem } from "../../src/engine/plan/plan.js";
-import { unreadyPods } from "../../src/jobs/run/side-effects.js";
+import { QuorateError } from "../../src/base/errors/errors.ts";
+import type { Connection } from "../../src/cluster-file/connection.ts";
+import type { WorkloadMember } from "../../src/cluster-file/workload.ts";
+import type { Problem } from "../../src/engine/plan/plan.ts";
+import { unreadyPods } from "../../src/jobs/run/side-effects.ts";
 
 const names = ["etcd-0", "etcd-1", "etcd-2"];
 

@@ -1,10 +1,10 @@
 /** The life of a helper within an access. A local shell stands for the one in its container. */
 import { expect, test, vi } from "vitest";
-import { withAccess, withoutAccess } from "../../src/adapters/host/access.js";
-import { openLocalShell } from "../../src/adapters/host/local-host.js";
-import type { HelperContainer } from "../../src/adapters/host/places/container/runtime.js";
-import { HelperShell } from "../../src/adapters/host/places/container/volume-shell.js";
-import type { Shell } from "../../src/adapters/host/shell.js";
+import { withAccess, withoutAccess } from "../../src/adapters/host/access.ts";
+import { openLocalShell } from "../../src/adapters/host/local-host.ts";
+import type { HelperContainer } from "../../src/adapters/host/places/container/runtime.ts";
+import { HelperShell } from "../../src/adapters/host/places/container/volume-shell.ts";
+import type { Shell } from "../../src/adapters/host/shell.ts";
 
 class RecordingHelper implements HelperContainer {
   readonly id = "quorate-etcd-0";

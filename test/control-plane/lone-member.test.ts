@@ -1,10 +1,10 @@
 /** A member of kubeadm that lists only itself may have founded an empty cluster, so it is no source of a backup. */
 import { expect, test } from "vitest";
-import { demandNotLone, OnlyLoneMember, possibleSources } from "../../src/data/backup/source-identity.js";
-import type { Answers, Source } from "../../src/data/backup/source.js";
-import { lastResorts } from "../../src/jobs/backup/choose-copy.js";
-import { specWith } from "../backup/stores.js";
-import { specOf } from "./node.js";
+import { demandNotLone, OnlyLoneMember, possibleSources } from "../../src/data/backup/source-identity.ts";
+import type { Answers, Source } from "../../src/data/backup/source.ts";
+import { lastResorts } from "../../src/jobs/backup/choose-copy.ts";
+import { specWith } from "../backup/stores.ts";
+import { specOf } from "./node.ts";
 
 const source = (name: string, listed: string): Answers["isolated"][number] =>
   ({

@@ -1,11 +1,11 @@
 /** What a new node is given, and when a host is refused. test/lab has the same with the real kubeadm. */
 import { expect, test } from "vitest";
 import { parseAllDocuments } from "yaml";
-import type { MemberSpec } from "../../src/cluster-file/spec.js";
-import { makeNode } from "../../src/jobs/restore/control-plane/make-node.js";
-import { configurationFiles, podFor } from "../../src/jobs/restore/control-plane/node-configuration.js";
-import { leftToOperator, placeProblems, programProblems } from "../../src/jobs/restore/control-plane/node-problems.js";
-import { MemoryNode, pki, specOf, usualPart } from "./node.js";
+import type { MemberSpec } from "../../src/cluster-file/spec.ts";
+import { makeNode } from "../../src/jobs/restore/control-plane/make-node.ts";
+import { configurationFiles, podFor } from "../../src/jobs/restore/control-plane/node-configuration.ts";
+import { leftToOperator, placeProblems, programProblems } from "../../src/jobs/restore/control-plane/node-problems.ts";
+import { MemoryNode, pki, specOf, usualPart } from "./node.ts";
 
 const part = await usualPart();
 const spec = specOf({ x: "10.9.0.1", b: "10.9.0.2", c: "10.9.0.3" });

@@ -1,11 +1,11 @@
 /** A node of kubeadm in memory, which can be read and records what else it is asked to do. */
 import { stringify } from "yaml";
-import type { Host, HostAction } from "../../src/adapters/host/host.js";
-import type { ControlPlaneReading } from "../../src/data/backup/control-plane-part.js";
-import type { Source } from "../../src/data/backup/source.js";
-import { parseSpec } from "../../src/cluster-file/load.js";
-import type { Spec } from "../../src/cluster-file/spec.js";
-import { readControlPlane } from "../../src/jobs/backup/control-plane/read-control-plane.js";
+import type { Host, HostAction } from "../../src/adapters/host/host.ts";
+import type { ControlPlaneReading } from "../../src/data/backup/control-plane-part.ts";
+import type { Source } from "../../src/data/backup/source.ts";
+import { parseSpec } from "../../src/cluster-file/load.ts";
+import type { Spec } from "../../src/cluster-file/spec.ts";
+import { readControlPlane } from "../../src/jobs/backup/control-plane/read-control-plane.ts";
 
 export const pki = "/etc/kubernetes/pki";
 

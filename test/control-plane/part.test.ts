@@ -3,14 +3,14 @@ import { readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { generateX25519Identity, identityToRecipient } from "age-encryption";
 import { expect, test } from "vitest";
-import { readCatalogue } from "../../src/data/backup/catalogue.js";
-import type { Store } from "../../src/data/backup/store.js";
-import { pruneBackups } from "../../src/jobs/backup/prune-backups.js";
-import { open } from "../../src/index.js";
-import { savedControlPlane } from "../../src/jobs/restore/control-plane/saved-control-plane.js";
-import { flipByte } from "../backup/site.js";
-import { putBackup, storeWith, testFolder } from "../backup/stores.js";
-import { MemoryNode, pki, readNodes, specOf, usualPart } from "./node.js";
+import { readCatalogue } from "../../src/data/backup/catalogue.ts";
+import type { Store } from "../../src/data/backup/store.ts";
+import { pruneBackups } from "../../src/jobs/backup/prune-backups.ts";
+import { open } from "../../src/index.ts";
+import { savedControlPlane } from "../../src/jobs/restore/control-plane/saved-control-plane.ts";
+import { flipByte } from "../backup/site.ts";
+import { putBackup, storeWith, testFolder } from "../backup/stores.ts";
+import { MemoryNode, pki, readNodes, specOf, usualPart } from "./node.ts";
 
 test("the setting is refused without encryption, and without kubeadm", () => {
   const backup = { "control-plane": true };

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { judgeCoordination, type Coordination, type JudgedKey } from "../../src/data/coordination/coordination.js";
-import { coordinationLines } from "../../src/render/coordination-text.js";
-import { isLeased, patroniKeys, staleNames } from "./sample-keys.js";
+import { judgeCoordination, type Coordination, type JudgedKey } from "../../src/data/coordination/coordination.ts";
+import { coordinationLines } from "../../src/render/coordination-text.ts";
+import { isLeased, patroniKeys, staleNames } from "./sample-keys.ts";
 
 const keyOf = (key: string, value = "", lease = 0n): JudgedKey => ({
   key: Buffer.from(key),

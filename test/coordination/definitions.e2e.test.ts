@@ -3,11 +3,11 @@ import { execFileSync } from "node:child_process";
 import { renameSync } from "node:fs";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { open } from "../../src/index.js";
-import { needProgram } from "../support/programs.js";
-import { clientOptions } from "../workload/child.js";
-import { advisedIn, LeasedCluster, lineOfType } from "./leased-cluster.js";
-import { patroniKeys } from "./sample-keys.js";
+import { open } from "../../src/index.ts";
+import { needProgram } from "../support/programs.ts";
+import { clientOptions } from "../workload/child.ts";
+import { advisedIn, LeasedCluster, lineOfType } from "./leased-cluster.ts";
+import { patroniKeys } from "./sample-keys.ts";
 
 const curl = needProgram("curl");
 const slow = { timeout: 600_000 };

@@ -3,10 +3,10 @@ import {
   judgeDefinitions,
   type DefinitionValue,
   type DefinitionValues,
-} from "../../src/data/coordination/definitions.js";
-import { whyBroken } from "../../src/data/coordination/present-definitions.js";
-import type { DataIdentity } from "../../src/data/lineage/identity.js";
-import { coordinationLines } from "../../src/render/coordination-text.js";
+} from "../../src/data/coordination/definitions.ts";
+import { whyBroken } from "../../src/data/coordination/present-definitions.ts";
+import type { DataIdentity } from "../../src/data/lineage/identity.ts";
+import { coordinationLines } from "../../src/render/coordination-text.ts";
 
 const valueOf = (settings: object, createRevision: bigint, modRevision: bigint): DefinitionValue => ({
   value: Buffer.from(JSON.stringify(settings)),

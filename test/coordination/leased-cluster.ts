@@ -2,10 +2,10 @@
 import { spawn, type ChildProcess } from "node:child_process";
 import { join } from "node:path";
 import { onTestFinished } from "vitest";
-import { wordsOfFlags } from "../../src/base/errors/advice.js";
-import { BrokenCluster } from "../recovery/broken-cluster.js";
-import { etcdFolder } from "../support/etcd-binaries.js";
-import { isLeased, patroniKeys } from "./sample-keys.js";
+import { wordsOfFlags } from "../../src/base/errors/advice.ts";
+import { BrokenCluster } from "../recovery/broken-cluster.ts";
+import { etcdFolder } from "../support/etcd-binaries.ts";
+import { isLeased, patroniKeys } from "./sample-keys.ts";
 
 export interface Locker {
   readonly process: ChildProcess;

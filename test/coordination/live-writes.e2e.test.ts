@@ -1,11 +1,11 @@
 /** Keys are put back into a running cluster whose clients hold leases and locks. */
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { open } from "../../src/index.js";
-import type { RestoreKeysOptions } from "../../src/jobs/keys/restore.js";
-import { said } from "../cli/quorate.js";
-import { until } from "../support/until.js";
-import { LeasedCluster, lineOfType } from "./leased-cluster.js";
+import { open } from "../../src/index.ts";
+import type { RestoreKeysOptions } from "../../src/jobs/keys/restore.ts";
+import { said } from "../cli/quorate.ts";
+import { until } from "../support/until.ts";
+import { LeasedCluster, lineOfType } from "./leased-cluster.ts";
 
 const etcd = new LeasedCluster("3.6.16");
 beforeAll(() => etcd.start());

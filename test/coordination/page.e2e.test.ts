@@ -1,10 +1,10 @@
 import { spawn } from "node:child_process";
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
-import { Serving } from "../heal/serving.js";
-import { freePorts } from "../support/free-ports.js";
-import { harm } from "../truth/catalogue/harms.js";
-import { ask, tokenIn } from "../web/served.js";
-import { LeasedCluster } from "./leased-cluster.js";
+import { Serving } from "../heal/serving.ts";
+import { freePorts } from "../support/free-ports.ts";
+import { harm } from "../truth/catalogue/harms.ts";
+import { ask, tokenIn } from "../web/served.ts";
+import { LeasedCluster } from "./leased-cluster.ts";
 
 const etcd = new LeasedCluster("3.5.30");
 beforeAll(() => etcd.start());

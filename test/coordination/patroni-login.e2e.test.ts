@@ -3,11 +3,11 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { parse } from "yaml";
-import { BrokenCluster } from "../recovery/broken-cluster.js";
-import { needClients } from "../recovery/real-clients.js";
-import { needProgram } from "../support/programs.js";
-import { harm } from "../truth/catalogue/harms.js";
-import { eventually, nodes, PatroniNodes } from "./patroni-nodes.js";
+import { BrokenCluster } from "../recovery/broken-cluster.ts";
+import { needClients } from "../recovery/real-clients.ts";
+import { needProgram } from "../support/programs.ts";
+import { harm } from "../truth/catalogue/harms.ts";
+import { eventually, nodes, PatroniNodes } from "./patroni-nodes.ts";
 
 needClients();
 needProgram("pg_ctlcluster");

@@ -5,12 +5,12 @@ import { existsSync, openSync, readdirSync, readFileSync, writeFileSync } from "
 import { dirname, join } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
 import { promisify } from "node:util";
-import type { DatabaseCluster } from "../maintenance/database-cluster.js";
-import { clients } from "../recovery/real-clients.js";
-import { isRoot } from "../runner/namespaces.js";
-import { freePorts } from "../support/free-ports.js";
-import { until } from "../support/until.js";
-import { clientOptions } from "../workload/child.js";
+import type { DatabaseCluster } from "../maintenance/database-cluster.ts";
+import { clients } from "../recovery/real-clients.ts";
+import { isRoot } from "../runner/namespaces.ts";
+import { freePorts } from "../support/free-ports.ts";
+import { until } from "../support/until.ts";
+import { clientOptions } from "../workload/child.ts";
 
 export const nodes = ["p1", "p2", "p3"] as const;
 export type NodeName = (typeof nodes)[number];

@@ -1,10 +1,10 @@
 /** etcd is set back to before a failover of PostgreSQL, while only the new primary has the last 50,000 rows. */
 import { expect, onTestFinished, test, vi } from "vitest";
-import { BrokenCluster } from "../recovery/broken-cluster.js";
-import { needClients } from "../recovery/real-clients.js";
-import { needProgram } from "../support/programs.js";
-import { harm } from "../truth/catalogue/harms.js";
-import { eventually, nodes, PatroniNodes, type NodeName } from "./patroni-nodes.js";
+import { BrokenCluster } from "../recovery/broken-cluster.ts";
+import { needClients } from "../recovery/real-clients.ts";
+import { needProgram } from "../support/programs.ts";
+import { harm } from "../truth/catalogue/harms.ts";
+import { eventually, nodes, PatroniNodes, type NodeName } from "./patroni-nodes.ts";
 
 needClients();
 needProgram("pg_ctlcluster");

@@ -1,8 +1,8 @@
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
-import { viewOf } from "../../src/adapters/etcd/database/byte-view.js";
-import { mayHaveReadings, readingsOf } from "../../src/data/coordination/patroni.js";
-import { patroniKeys } from "./sample-keys.js";
+import { viewOf } from "../../src/adapters/etcd/database/byte-view.ts";
+import { mayHaveReadings, readingsOf } from "../../src/data/coordination/patroni.ts";
+import { patroniKeys } from "./sample-keys.ts";
 
 const parts = fc.constantFrom(...Object.keys(patroniKeys), "members", "optime", "xmembers", "leaders", "pg", "");
 

@@ -2,15 +2,15 @@
 import { execFileSync } from "node:child_process";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { said } from "../cli/quorate.js";
-import { recover } from "../recovery/broken-cluster.js";
-import { etcdFolder } from "../support/etcd-binaries.js";
-import { needProgram } from "../support/programs.js";
-import { until } from "../support/until.js";
-import { harm } from "../truth/catalogue/harms.js";
-import { clientOptions } from "../workload/child.js";
-import { LeasedCluster, lineOfType } from "./leased-cluster.js";
-import { patroniKeys, staleNames } from "./sample-keys.js";
+import { said } from "../cli/quorate.ts";
+import { recover } from "../recovery/broken-cluster.ts";
+import { etcdFolder } from "../support/etcd-binaries.ts";
+import { needProgram } from "../support/programs.ts";
+import { until } from "../support/until.ts";
+import { harm } from "../truth/catalogue/harms.ts";
+import { clientOptions } from "../workload/child.ts";
+import { LeasedCluster, lineOfType } from "./leased-cluster.ts";
+import { patroniKeys, staleNames } from "./sample-keys.ts";
 
 const curl = needProgram("curl");
 const slow = { timeout: 600_000 };

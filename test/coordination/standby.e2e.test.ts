@@ -1,10 +1,10 @@
 /** etcd is set back to before the promotion of a standby cluster of real Patroni and PostgreSQL. */
 import { expect, onTestFinished, test } from "vitest";
-import { BrokenCluster } from "../recovery/broken-cluster.js";
-import { needClients } from "../recovery/real-clients.js";
-import { needProgram } from "../support/programs.js";
-import { advisedIn } from "./leased-cluster.js";
-import { eventually, PatroniNodes } from "./patroni-nodes.js";
+import { BrokenCluster } from "../recovery/broken-cluster.ts";
+import { needClients } from "../recovery/real-clients.ts";
+import { needProgram } from "../support/programs.ts";
+import { advisedIn } from "./leased-cluster.ts";
+import { eventually, PatroniNodes } from "./patroni-nodes.ts";
 
 needClients();
 needProgram("pg_ctlcluster");

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { hasEveryWrite, type Copy } from "../../src/engine/copies/copy.js";
-import { judgeCopies } from "../../src/engine/copies/judge-copies.js";
-import { addUser, logIn, put, puts, removal, serving, stopped, storeAt, walOf } from "./sample-copies.js";
+import { hasEveryWrite, type Copy } from "../../src/engine/copies/copy.ts";
+import { judgeCopies } from "../../src/engine/copies/judge-copies.ts";
+import { addUser, logIn, put, puts, removal, serving, stopped, storeAt, walOf } from "./sample-copies.ts";
 
 const shared = puts("shared", 5);
 const forced = [...shared, removal("b", { isForced: true }), removal("c", { isForced: true }), ...puts("alone", 8)];

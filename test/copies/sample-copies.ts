@@ -1,11 +1,11 @@
 /** Copies of a cluster of a, b and c, with WALs as the reader gives them. */
 import { BinaryWriter, WireType } from "@bufbuild/protobuf/wire";
-import { PutRequest } from "../../src/adapters/etcd/proto/rpc.js";
-import { messageOf } from "../../src/adapters/etcd/wal/fields.js";
-import type { RaftLog } from "../../src/adapters/etcd/wal/raft-log.js";
-import { readLog } from "../../src/adapters/etcd/wal/read-log.js";
-import { segmentFrames, type EntryContent } from "../../src/adapters/etcd/wal/write-log.js";
-import type { Copy, Store } from "../../src/engine/copies/copy.js";
+import { PutRequest } from "../../src/adapters/etcd/proto/rpc.ts";
+import { messageOf } from "../../src/adapters/etcd/wal/fields.ts";
+import type { RaftLog } from "../../src/adapters/etcd/wal/raft-log.ts";
+import { readLog } from "../../src/adapters/etcd/wal/read-log.ts";
+import { segmentFrames, type EntryContent } from "../../src/adapters/etcd/wal/write-log.ts";
+import type { Copy, Store } from "../../src/engine/copies/copy.ts";
 
 const request = (field: number, body: Uint8Array): EntryContent => ({
   isChange: false,

@@ -1,8 +1,8 @@
 /** A writer and a watcher that outlast disasters. Prints what etcd answers as JSON lines, until its input ends. */
 import { readFileSync } from "node:fs";
 import { setTimeout as pause } from "node:timers/promises";
-import { CompactedError, openClient, prefixEnd, type EtcdClient } from "../etcd-client/client.js";
-import { valueOf, type Answer } from "./known-content.js";
+import { CompactedError, openClient, prefixEnd, type EtcdClient } from "../etcd-client/client.ts";
+import { valueOf, type Answer } from "./known-content.ts";
 
 const [prefix = "", target = ""] = process.argv.slice(2);
 const print = (answer: Answer): void => console.log(JSON.stringify(answer));

@@ -4,12 +4,12 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { expect } from "vitest";
-import { swapFile } from "../../src/base/files/durable-file.js";
-import { until } from "../lab/execute.js";
-import { project } from "../lab/folders.js";
-import { said, type Operator } from "../lab/operator.js";
-import { clientOptions } from "../workload/child.js";
-import { contentFaults, orderFaults, type Answer, type Stored, type Written } from "./known-content.js";
+import { swapFile } from "../../src/base/files/durable-file.ts";
+import { until } from "../lab/execute.ts";
+import { project } from "../lab/folders.ts";
+import { said, type Operator } from "../lab/operator.ts";
+import { clientOptions } from "../workload/child.ts";
+import { contentFaults, orderFaults, type Answer, type Stored, type Written } from "./known-content.ts";
 
 const program = ["support/typescript-loader.mjs", "disasters/client-program.ts"].map((path) =>
   join(project, "test", path),

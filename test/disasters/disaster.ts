@@ -1,9 +1,9 @@
 /** Named disasters: tests in `test/lab/disasters-*.lab.test.ts`, of which table.test.ts makes the table in the docs. */
 import { afterAll, expect, test } from "vitest";
-import { createLab, tutorialHosts, type Lab, type LabOptions } from "../lab/lab.js";
-import { Operator, type OperatorOptions } from "../lab/operator.js";
-import { KnownClients } from "./clients.js";
-import { Scene } from "./scene.js";
+import { createLab, tutorialHosts, type Lab, type LabOptions } from "../lab/lab.ts";
+import { Operator, type OperatorOptions } from "../lab/operator.ts";
+import { KnownClients } from "./clients.ts";
+import { Scene } from "./scene.ts";
 
 /** Name and outcome must be string literals. A disaster must leave a cluster that is as the file says. */
 type Disaster = (name: string, outcome: string, happen: (scene: Scene) => Promise<void>) => void;

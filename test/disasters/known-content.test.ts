@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { contentFaults, orderFaults, valueOf, type Stored, type Written } from "./known-content.js";
+import { contentFaults, orderFaults, valueOf, type Stored, type Written } from "./known-content.ts";
 
 const write = (key: string, revision: number, cluster: string): Written => ({
   type: "written",

@@ -1,5 +1,5 @@
 /** What the clients of a disaster write, and the comparison with what a member has afterwards. Pure. */
-import { sha256Of } from "../../src/base/files/digest.js";
+import { sha256Of } from "../../src/base/files/digest.ts";
 
 export const valueOf = sha256Of;
 

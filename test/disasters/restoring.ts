@@ -1,5 +1,5 @@
 /** What the disasters that end with a restore share. */
-import type { Scene } from "./scene.js";
+import type { Scene } from "./scene.ts";
 
 /** Take a backup, and wait for writes that it does not have. @returns the revision that quorate promises */
 export async function backUp(scene: Scene): Promise<string> {

@@ -1,12 +1,12 @@
 /** The lab and the cluster that the disasters of one test file share. */
 import { existsSync } from "node:fs";
 import { expect } from "vitest";
-import type { Ended } from "../lab/execute.js";
-import { ourUnits } from "../lab/fault-places.js";
-import type { Lab } from "../lab/lab.js";
-import { Operator, said, type OperatorOptions } from "../lab/operator.js";
-import { harm } from "../truth/catalogue/harms.js";
-import { KnownClients } from "./clients.js";
+import type { Ended } from "../lab/execute.ts";
+import { ourUnits } from "../lab/fault-places.ts";
+import type { Lab } from "../lab/lab.ts";
+import { Operator, said, type OperatorOptions } from "../lab/operator.ts";
+import { harm } from "../truth/catalogue/harms.ts";
+import { KnownClients } from "./clients.ts";
 
 export class Scene {
   /** New for each disaster. */

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";
-import { project } from "../lab/folders.js";
+import { project } from "../lab/folders.ts";
 
 const folder = join(project, "test", "lab");
 const files = readdirSync(folder)

@@ -4,9 +4,9 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { generateX25519Identity, identityToRecipient } from "age-encryption";
 import { expect } from "vitest";
-import type { BackupRow } from "../../src/data/backup/rows.js";
-import { said } from "../lab/operator.js";
-import type { Scene } from "./scene.js";
+import type { BackupRow } from "../../src/data/backup/rows.ts";
+import { said } from "../lab/operator.ts";
+import type { Scene } from "./scene.ts";
 
 export const vaultHost = { name: "vault", address: "10.66.3.90" };
 

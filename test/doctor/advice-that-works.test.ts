@@ -1,23 +1,23 @@
 /** What doctor and status say while a change is pending or unfinished, and whether their commands are accepted then. */
 import { describe, expect, it } from "vitest";
-import { QuorateError } from "../../src/base/errors/errors.js";
-import type { MemberSpec, Spec } from "../../src/cluster-file/spec.js";
-import { diagnose } from "../../src/engine/diagnosis/diagnose.js";
-import type { Diagnosis } from "../../src/engine/diagnosis/diagnosis.js";
-import { observeVerdict } from "../../src/engine/diagnosis/verdict/observe-answers.js";
-import { moveRecordIn } from "../../src/engine/observe/held-unit.js";
-import { observe } from "../../src/engine/observe/observe.js";
-import { restoreRecordPath } from "../../src/engine/observe/restore-record.js";
-import type { ClusterVerdict } from "../../src/engine/observe/verdict.js";
-import { examineCluster } from "../../src/jobs/doctor/examine-cluster.js";
-import { planRecovery } from "../../src/jobs/recover/plan-recovery.js";
-import { attempt } from "../fake/attempt.js";
-import type { FakeWorld } from "../fake/fake-world.js";
-import { killedIn, restore, running, undo } from "../fake/restoring.js";
-import { onMachines } from "../scenarios/changes.js";
-import { die } from "../scenarios/killed-at-action.js";
-import { deviationsFrom } from "../../src/engine/conformance/judge.js";
-import { awaitedVotersIn } from "../../src/engine/plan/hazards/recovery.js";
+import { QuorateError } from "../../src/base/errors/errors.ts";
+import type { MemberSpec, Spec } from "../../src/cluster-file/spec.ts";
+import { diagnose } from "../../src/engine/diagnosis/diagnose.ts";
+import type { Diagnosis } from "../../src/engine/diagnosis/diagnosis.ts";
+import { observeVerdict } from "../../src/engine/diagnosis/verdict/observe-answers.ts";
+import { moveRecordIn } from "../../src/engine/observe/held-unit.ts";
+import { observe } from "../../src/engine/observe/observe.ts";
+import { restoreRecordPath } from "../../src/engine/observe/restore-record.ts";
+import type { ClusterVerdict } from "../../src/engine/observe/verdict.ts";
+import { examineCluster } from "../../src/jobs/doctor/examine-cluster.ts";
+import { planRecovery } from "../../src/jobs/recover/plan-recovery.ts";
+import { attempt } from "../fake/attempt.ts";
+import type { FakeWorld } from "../fake/fake-world.ts";
+import { killedIn, restore, running, undo } from "../fake/restoring.ts";
+import { onMachines } from "../scenarios/changes.ts";
+import { die } from "../scenarios/killed-at-action.ts";
+import { deviationsFrom } from "../../src/engine/conformance/judge.ts";
+import { awaitedVotersIn } from "../../src/engine/plan/hazards/recovery.ts";
 
 // With TLS, doctor would dial the members for their certificates.
 const plain = { tls: false };

@@ -1,8 +1,8 @@
 /** A log that breaks off looks the same after a kill and after a loss of power. The time of the boot tells. */
 import { expect, test } from "vitest";
-import { diagnose } from "../../src/engine/diagnosis/diagnose.js";
-import { outOfMemory } from "../../src/engine/diagnosis/judges/ending/out-of-memory.js";
-import { healthy, logOf } from "./sample-evidence.js";
+import { diagnose } from "../../src/engine/diagnosis/diagnose.ts";
+import { outOfMemory } from "../../src/engine/diagnosis/judges/ending/out-of-memory.ts";
+import { healthy, logOf } from "./sample-evidence.ts";
 
 test.each([
   ["between its two runs", 2_000, []],

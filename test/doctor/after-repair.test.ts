@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import type { ClusterEvidence } from "../../src/engine/diagnosis/evidence/cluster-evidence.js";
-import { examineAfterRepair } from "../../src/jobs/doctor/fix.js";
-import { healthy, logOf } from "./sample-evidence.js";
+import type { ClusterEvidence } from "../../src/engine/diagnosis/evidence/cluster-evidence.ts";
+import { examineAfterRepair } from "../../src/jobs/doctor/fix.ts";
+import { healthy, logOf } from "./sample-evidence.ts";
 
 /** The first member has just failed to dial the second. */
 function afterFailedDial(state: "connected" | "inactive" | "down"): ClusterEvidence {

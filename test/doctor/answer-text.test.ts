@@ -1,11 +1,11 @@
 import { expect, it } from "vitest";
-import { byHand } from "../../src/base/errors/advice.js";
-import { diagnose } from "../../src/engine/diagnosis/diagnose.js";
-import type { Judge } from "../../src/engine/diagnosis/finding.js";
-import type { ClusterEvidence } from "../../src/engine/diagnosis/evidence/cluster-evidence.js";
-import { doctorLines } from "../../src/render/doctor-text.js";
-import { plain } from "../../src/render/style.js";
-import { finds, healthy, withSilent } from "./sample-evidence.js";
+import { byHand } from "../../src/base/errors/advice.ts";
+import { diagnose } from "../../src/engine/diagnosis/diagnose.ts";
+import type { Judge } from "../../src/engine/diagnosis/finding.ts";
+import type { ClusterEvidence } from "../../src/engine/diagnosis/evidence/cluster-evidence.ts";
+import { doctorLines } from "../../src/render/doctor-text.ts";
+import { plain } from "../../src/render/style.ts";
+import { finds, healthy, withSilent } from "./sample-evidence.ts";
 
 const linesOf = (evidence: ClusterEvidence, judges: readonly Judge[], brief = true): string[] =>
   doctorLines(diagnose(evidence, judges), evidence, { style: plain, width: 80, brief });

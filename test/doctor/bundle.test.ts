@@ -3,10 +3,10 @@ import { mkdtempSync, readFileSync, rmSync, statSync, truncateSync, writeFileSyn
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, it } from "vitest";
-import { bundleText } from "../../src/jobs/doctor/bundle.js";
-import { quorate, type Said } from "../cli/memory-terminal.js";
-import { demandDescribed } from "../cli/output.js";
-import { healthy, withSilent, withVerdict } from "./sample-evidence.js";
+import { bundleText } from "../../src/jobs/doctor/bundle.ts";
+import { quorate, type Said } from "../cli/memory-terminal.ts";
+import { demandDescribed } from "../cli/output.ts";
+import { healthy, withSilent, withVerdict } from "./sample-evidence.ts";
 
 const cwd = mkdtempSync(join(tmpdir(), "quorate-bundle-"));
 afterAll(() => rmSync(cwd, { recursive: true }));

@@ -1,9 +1,9 @@
 /** A short sample ends doctor's sampling only where the full one would have found nothing more. */
 import { expect, test } from "vitest";
-import { isCalm } from "../../src/engine/diagnosis/calm.js";
-import { diagnose } from "../../src/engine/diagnosis/diagnose.js";
-import type { ClusterEvidence, MemberEvidence } from "../../src/engine/diagnosis/evidence/cluster-evidence.js";
-import { everyLook } from "./recorded-evidence.js";
+import { isCalm } from "../../src/engine/diagnosis/calm.ts";
+import { diagnose } from "../../src/engine/diagnosis/diagnose.ts";
+import type { ClusterEvidence, MemberEvidence } from "../../src/engine/diagnosis/evidence/cluster-evidence.ts";
+import { everyLook } from "./recorded-evidence.ts";
 
 const shortMs = 400;
 

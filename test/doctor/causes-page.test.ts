@@ -1,7 +1,7 @@
 /** `npx vitest run --project unit test/doctor/causes-page.test.ts -u` generates docs/reference/causes.md. */
 import { expect, it } from "vitest";
-import { everyJudge, judgesBySymptom } from "../../src/engine/diagnosis/judges/every-judge.js";
-import type { Judge } from "../../src/engine/diagnosis/finding.js";
+import { everyJudge, judgesBySymptom } from "../../src/engine/diagnosis/judges/every-judge.ts";
+import type { Judge } from "../../src/engine/diagnosis/finding.ts";
 
 const preface = `# Causes
 

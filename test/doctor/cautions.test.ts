@@ -1,13 +1,13 @@
 /** doctor says what must not be done while a restart can destroy the only copy of the data. */
 import { expect, test } from "vitest";
-import { diagnose } from "../../src/engine/diagnosis/diagnose.js";
-import type { ClusterEvidence, MemberEvidence } from "../../src/engine/diagnosis/evidence/cluster-evidence.js";
-import { doctorLines, planningLines } from "../../src/render/doctor-text.js";
-import { answer } from "../../src/render/report/answer.js";
-import { plain } from "../../src/render/style.js";
-import { readRecordings } from "../repairs/recordings.js";
-import { everyLook } from "./recorded-evidence.js";
-import { healthy } from "./sample-evidence.js";
+import { diagnose } from "../../src/engine/diagnosis/diagnose.ts";
+import type { ClusterEvidence, MemberEvidence } from "../../src/engine/diagnosis/evidence/cluster-evidence.ts";
+import { doctorLines, planningLines } from "../../src/render/doctor-text.ts";
+import { answer } from "../../src/render/report/answer.ts";
+import { plain } from "../../src/render/style.ts";
+import { readRecordings } from "../repairs/recordings.ts";
+import { everyLook } from "./recorded-evidence.ts";
+import { healthy } from "./sample-evidence.ts";
 
 const recordings = readRecordings();
 

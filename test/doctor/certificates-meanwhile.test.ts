@@ -1,12 +1,12 @@
 /** doctor does not wait for a member's status first, and then for its certificates. */
 import { afterEach, expect, test, vi } from "vitest";
-import { EtcdError } from "../../src/adapters/etcd/cluster.js";
-import type { Connection } from "../../src/cluster-file/connection.js";
-import { examineCluster, examineConnection } from "../../src/jobs/doctor/examine-cluster.js";
-import * as certificates from "../../src/jobs/doctor/read-certificates.js";
-import { attempt } from "../fake/attempt.js";
-import { FakeWorld } from "../fake/fake-world.js";
-import { sampleSpec } from "../fake/sample-spec.js";
+import { EtcdError } from "../../src/adapters/etcd/cluster.ts";
+import type { Connection } from "../../src/cluster-file/connection.ts";
+import { examineCluster, examineConnection } from "../../src/jobs/doctor/examine-cluster.ts";
+import * as certificates from "../../src/jobs/doctor/read-certificates.ts";
+import { attempt } from "../fake/attempt.ts";
+import { FakeWorld } from "../fake/fake-world.ts";
+import { sampleSpec } from "../fake/sample-spec.ts";
 
 afterEach(() => vi.restoreAllMocks());
 

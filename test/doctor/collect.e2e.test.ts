@@ -2,10 +2,10 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, it } from "vitest";
-import type { StatusEvidence } from "../../src/engine/diagnosis/evidence/api-evidence.js";
-import { connect, doctor, Secret, type ConnectOptions, type DoctorOptions, type Examination } from "../../src/index.js";
-import { realEtcd, type RealEtcd } from "../support/real-etcd.js";
-import { until } from "../support/until.js";
+import type { StatusEvidence } from "../../src/engine/diagnosis/evidence/api-evidence.ts";
+import { connect, doctor, Secret, type ConnectOptions, type DoctorOptions, type Examination } from "../../src/index.ts";
+import { realEtcd, type RealEtcd } from "../support/real-etcd.ts";
+import { until } from "../support/until.ts";
 
 let etcd: RealEtcd;
 

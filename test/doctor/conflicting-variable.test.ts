@@ -1,11 +1,11 @@
 /** A flag that is made of its own variable, as in the unit of CentOS' package. */
 import { expect, test } from "vitest";
-import { diagnose } from "../../src/engine/diagnosis/diagnose.js";
-import type { MemberEvidence } from "../../src/engine/diagnosis/evidence/cluster-evidence.js";
-import { describeMember } from "../../src/engine/observe/settings/describe.js";
-import { repeatedFlagsOf, settingsOf } from "../../src/engine/observe/settings/values.js";
-import { commandOfUnit } from "../../src/engine/observe/unit-command.js";
-import { healthy, logOf, withSilent } from "./sample-evidence.js";
+import { diagnose } from "../../src/engine/diagnosis/diagnose.ts";
+import type { MemberEvidence } from "../../src/engine/diagnosis/evidence/cluster-evidence.ts";
+import { describeMember } from "../../src/engine/observe/settings/describe.ts";
+import { repeatedFlagsOf, settingsOf } from "../../src/engine/observe/settings/values.ts";
+import { commandOfUnit } from "../../src/engine/observe/unit-command.ts";
+import { healthy, logOf, withSilent } from "./sample-evidence.ts";
 
 function settingsUnder(execStart: string): Partial<MemberEvidence> {
   const variables = "ETCD_NAME=a ETCD_DATA_DIR=/var/lib/etcd/a ETCD_LISTEN_CLIENT_URLS=http://localhost:2379";

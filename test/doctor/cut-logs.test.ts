@@ -5,11 +5,11 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { expect, onTestFinished, test } from "vitest";
-import type { Command } from "../../src/adapters/host/commands/command.js";
-import { readLogs } from "../../src/adapters/host/examine/examine-commands.js";
-import type { LogSource } from "../../src/adapters/host/examine/examination.js";
-import type { HostLogs } from "../../src/adapters/host/host.js";
-import { logWindow } from "../../src/jobs/doctor/hosts/log-window.js";
+import type { Command } from "../../src/adapters/host/commands/command.ts";
+import { readLogs } from "../../src/adapters/host/examine/examine-commands.ts";
+import type { LogSource } from "../../src/adapters/host/examine/examination.ts";
+import type { HostLogs } from "../../src/adapters/host/host.ts";
+import { logWindow } from "../../src/jobs/doctor/hosts/log-window.ts";
 
 /** Every limit is a second, so that a stall costs little. */
 const shortTimeout = 'shift; PATH=${PATH#*:} exec timeout 1 "$FAKES/run" "$@"';

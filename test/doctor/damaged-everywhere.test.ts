@@ -1,9 +1,9 @@
 /** The recorded cases in which every database is damaged. */
 import { expect, test } from "vitest";
-import { diagnose } from "../../src/engine/diagnosis/diagnose.js";
-import type { ClusterEvidence } from "../../src/engine/diagnosis/evidence/cluster-evidence.js";
-import { isOutageExplained } from "../../src/jobs/doctor/sampling-end.js";
-import { readRecordings } from "../repairs/recordings.js";
+import { diagnose } from "../../src/engine/diagnosis/diagnose.ts";
+import type { ClusterEvidence } from "../../src/engine/diagnosis/evidence/cluster-evidence.ts";
+import { isOutageExplained } from "../../src/jobs/doctor/sampling-end.ts";
+import { readRecordings } from "../repairs/recordings.ts";
 
 const cases = readRecordings()
   .filter(({ case: traits }) => traits.fault === "database" && traits.victims === "all")

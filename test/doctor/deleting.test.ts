@@ -1,7 +1,7 @@
 /** Advice that deletes data saves it first, and states the loss. */
 import { expect, test } from "vitest";
-import { diagnose } from "../../src/engine/diagnosis/diagnose.js";
-import { everyLook } from "./recorded-evidence.js";
+import { diagnose } from "../../src/engine/diagnosis/diagnose.ts";
+import { everyLook } from "./recorded-evidence.ts";
 
 const findings = everyLook().flatMap(({ evidence }) => diagnose(evidence).findings);
 

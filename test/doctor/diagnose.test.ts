@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
-import { diagnose } from "../../src/engine/diagnosis/diagnose.js";
-import type { Finding } from "../../src/engine/diagnosis/finding.js";
-import type { ClusterEvidence } from "../../src/engine/diagnosis/evidence/cluster-evidence.js";
-import { hostJudges } from "../../src/engine/diagnosis/judges/of-hosts.js";
-import { causeOf, finds, healthy, logOf, withSilent, withVerdict } from "./sample-evidence.js";
+import { diagnose } from "../../src/engine/diagnosis/diagnose.ts";
+import type { Finding } from "../../src/engine/diagnosis/finding.ts";
+import type { ClusterEvidence } from "../../src/engine/diagnosis/evidence/cluster-evidence.ts";
+import { hostJudges } from "../../src/engine/diagnosis/judges/of-hosts.ts";
+import { causeOf, finds, healthy, logOf, withSilent, withVerdict } from "./sample-evidence.ts";
 
 const ids = (findings: readonly Finding[]): string[] => findings.map(({ id }) => id);
 const ofFiles = (...members: ClusterEvidence["members"]): ClusterEvidence => ({

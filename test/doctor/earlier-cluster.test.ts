@@ -1,14 +1,14 @@
 /** Which lines of a host's journal are those of the member that the cluster file names. */
 import { expect, test } from "vitest";
-import type { HostLogs } from "../../src/adapters/host/host.js";
-import { questionFor } from "../../src/engine/observe/question.js";
-import { subjectOf } from "../../src/jobs/doctor/hosts/examine-hosts.js";
-import { examinedHostOf } from "../../src/jobs/doctor/hosts/examined-host.js";
-import { ownLogBegins } from "../../src/jobs/doctor/hosts/own-log.js";
-import type { HostSubject } from "../../src/jobs/doctor/hosts/host-subject.js";
-import { attempt } from "../fake/attempt.js";
-import { FakeWorld } from "../fake/fake-world.js";
-import { sampleSpec } from "../fake/sample-spec.js";
+import type { HostLogs } from "../../src/adapters/host/host.ts";
+import { questionFor } from "../../src/engine/observe/question.ts";
+import { subjectOf } from "../../src/jobs/doctor/hosts/examine-hosts.ts";
+import { examinedHostOf } from "../../src/jobs/doctor/hosts/examined-host.ts";
+import { ownLogBegins } from "../../src/jobs/doctor/hosts/own-log.ts";
+import type { HostSubject } from "../../src/jobs/doctor/hosts/host-subject.ts";
+import { attempt } from "../fake/attempt.ts";
+import { FakeWorld } from "../fake/fake-world.ts";
+import { sampleSpec } from "../fake/sample-spec.ts";
 
 const lines = ["2026-03-14T09:00:00.000000+00:00 a etcd[7]: ready to serve client requests"];
 const logs: HostLogs = {

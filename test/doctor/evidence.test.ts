@@ -1,10 +1,10 @@
 import { describe, expect, it } from "vitest";
-import { histogramOfInterval, quantileBounds, ratePerSecond } from "../../src/engine/diagnosis/judges/metrics.js";
-import type { ClusterEvidence, MemberEvidence } from "../../src/engine/diagnosis/evidence/cluster-evidence.js";
-import { withMaskedKeys } from "../../src/engine/diagnosis/evidence/mask-keys.js";
-import { withCollected } from "../../src/engine/diagnosis/evidence/merge.js";
-import { withoutSecrets } from "../../src/engine/diagnosis/evidence/without-secrets.js";
-import { healthy, logOf } from "./sample-evidence.js";
+import { histogramOfInterval, quantileBounds, ratePerSecond } from "../../src/engine/diagnosis/judges/metrics.ts";
+import type { ClusterEvidence, MemberEvidence } from "../../src/engine/diagnosis/evidence/cluster-evidence.ts";
+import { withMaskedKeys } from "../../src/engine/diagnosis/evidence/mask-keys.ts";
+import { withCollected } from "../../src/engine/diagnosis/evidence/merge.ts";
+import { withoutSecrets } from "../../src/engine/diagnosis/evidence/without-secrets.ts";
+import { healthy, logOf } from "./sample-evidence.ts";
 
 const of = (...members: readonly MemberEvidence[]): ClusterEvidence => ({ ...healthy, members });
 const log = logOf();

@@ -3,10 +3,10 @@ import { execFileSync } from "node:child_process";
 import { cpSync, mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { diagnose } from "../../src/engine/diagnosis/diagnose.js";
-import { accessToFiles } from "../../src/engine/diagnosis/evidence/access.js";
-import { examineData } from "../../src/jobs/doctor/examine-data.js";
-import { realEtcd, type RealEtcd } from "../support/real-etcd.js";
+import { diagnose } from "../../src/engine/diagnosis/diagnose.ts";
+import { accessToFiles } from "../../src/engine/diagnosis/evidence/access.ts";
+import { examineData } from "../../src/jobs/doctor/examine-data.ts";
+import { realEtcd, type RealEtcd } from "../support/real-etcd.ts";
 
 let etcd: RealEtcd;
 let data: string;

@@ -1,8 +1,8 @@
 /** Which rejected handshakes an expired certificate accounts for. */
 import { expect, test } from "vitest";
-import { diagnose } from "../../src/engine/diagnosis/diagnose.js";
-import { accessToFiles } from "../../src/engine/diagnosis/evidence/access.js";
-import { jsonLine, read } from "./logs/reading.js";
+import { diagnose } from "../../src/engine/diagnosis/diagnose.ts";
+import { accessToFiles } from "../../src/engine/diagnosis/evidence/access.ts";
+import { jsonLine, read } from "./logs/reading.ts";
 
 const at = Date.UTC(2026, 2, 14, 10);
 const expired = "tls: failed to verify certificate: x509: certificate has expired";

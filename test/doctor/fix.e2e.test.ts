@@ -5,11 +5,11 @@ import { createServer } from "node:net";
 import { join } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { quorate } from "../cli/memory-terminal.js";
-import { said, type Ended } from "../cli/quorate.js";
-import { BrokenCluster } from "../recovery/broken-cluster.js";
-import { until } from "../support/until.js";
-import { harm } from "../truth/catalogue/harms.js";
+import { quorate } from "../cli/memory-terminal.ts";
+import { said, type Ended } from "../cli/quorate.ts";
+import { BrokenCluster } from "../recovery/broken-cluster.ts";
+import { until } from "../support/until.ts";
+import { harm } from "../truth/catalogue/harms.ts";
 
 const cluster = new BrokenCluster("3.5.30");
 let keys: unknown;

@@ -2,11 +2,11 @@
 import { readdirSync, readFileSync } from "node:fs";
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
-import { diagnose } from "../../src/engine/diagnosis/diagnose.js";
-import type { Diagnosis } from "../../src/engine/diagnosis/diagnosis.js";
-import type { MemberEvidence } from "../../src/engine/diagnosis/evidence/cluster-evidence.js";
-import { answerTo, jsonLine } from "./logs/reading.js";
-import { everyLook } from "./recorded-evidence.js";
+import { diagnose } from "../../src/engine/diagnosis/diagnose.ts";
+import type { Diagnosis } from "../../src/engine/diagnosis/diagnosis.ts";
+import type { MemberEvidence } from "../../src/engine/diagnosis/evidence/cluster-evidence.ts";
+import { answerTo, jsonLine } from "./logs/reading.ts";
+import { everyLook } from "./recorded-evidence.ts";
 
 /** Whether a log is too short to tell does depend on its length. */
 const statementsOf = ({ findings, past, notes, unexplained }: Diagnosis): object => ({

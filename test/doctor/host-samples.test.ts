@@ -3,16 +3,16 @@ import { spawn } from "node:child_process";
 import { chmodSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it, onTestFinished, vi } from "vitest";
-import { logsIn } from "../../src/adapters/host/examine/parse-logs.js";
-import { runnersIn } from "../../src/adapters/host/examine/parse-runners.js";
-import { sampleIn } from "../../src/adapters/host/examine/parse-sample.js";
-import type { Host, HostLogs, HostSample } from "../../src/adapters/host/host.js";
-import { Sections } from "../../src/adapters/host/observe/observe-sections.js";
-import { diskOf, limitsOf, loadOf, processOf } from "../../src/engine/diagnosis/evidence/host-rates.js";
-import { hostWithDeadline } from "../../src/jobs/connect/machines/deadline.js";
-import { logWindow } from "../../src/jobs/doctor/hosts/log-window.js";
-import { settingsOf } from "../../src/engine/observe/settings/values.js";
-import { localTrial, type LocalTrial } from "../host/local-trial.js";
+import { logsIn } from "../../src/adapters/host/examine/parse-logs.ts";
+import { runnersIn } from "../../src/adapters/host/examine/parse-runners.ts";
+import { sampleIn } from "../../src/adapters/host/examine/parse-sample.ts";
+import type { Host, HostLogs, HostSample } from "../../src/adapters/host/host.ts";
+import { Sections } from "../../src/adapters/host/observe/observe-sections.ts";
+import { diskOf, limitsOf, loadOf, processOf } from "../../src/engine/diagnosis/evidence/host-rates.ts";
+import { hostWithDeadline } from "../../src/jobs/connect/machines/deadline.ts";
+import { logWindow } from "../../src/jobs/doctor/hosts/log-window.ts";
+import { settingsOf } from "../../src/engine/observe/settings/values.ts";
+import { localTrial, type LocalTrial } from "../host/local-trial.ts";
 
 const sectionsWith = (bodies: Readonly<Record<string, string>>): Sections =>
   new Sections(

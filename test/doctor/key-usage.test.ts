@@ -1,12 +1,12 @@
 /** Go demands an extended key usage of every certificate in a chain, so the fault may be that of a CA. */
 import { expect, test } from "vitest";
-import type { Usage } from "../../src/base/tls/certificate.js";
-import { diagnose } from "../../src/engine/diagnosis/diagnose.js";
-import type { Diagnosis } from "../../src/engine/diagnosis/diagnosis.js";
-import { accessToFiles } from "../../src/engine/diagnosis/evidence/access.js";
-import type { CertificateEvidence, ServedEvidence } from "../../src/engine/diagnosis/evidence/api-evidence.js";
-import type { MemberEvidence } from "../../src/engine/diagnosis/evidence/cluster-evidence.js";
-import { logOf } from "./sample-evidence.js";
+import type { Usage } from "../../src/base/tls/certificate.ts";
+import { diagnose } from "../../src/engine/diagnosis/diagnose.ts";
+import type { Diagnosis } from "../../src/engine/diagnosis/diagnosis.ts";
+import { accessToFiles } from "../../src/engine/diagnosis/evidence/access.ts";
+import type { CertificateEvidence, ServedEvidence } from "../../src/engine/diagnosis/evidence/api-evidence.ts";
+import type { MemberEvidence } from "../../src/engine/diagnosis/evidence/cluster-evidence.ts";
+import { logOf } from "./sample-evidence.ts";
 
 const both: Usage[] = ["serverAuth", "clientAuth"];
 const certificate = (subject: string, issuer: string, usages: Usage[]): CertificateEvidence => ({

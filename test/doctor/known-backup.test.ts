@@ -2,14 +2,14 @@
 import { rmSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { parseVault } from "../../src/cluster-file/vault-url.js";
-import type { Connection } from "../../src/cluster-file/connection.js";
-import { readCatalogue } from "../../src/data/backup/catalogue.js";
-import { noteLastTaken } from "../../src/data/backup/last-taken.js";
-import type { Store } from "../../src/data/backup/store.js";
-import { knownBackupOf, type BackupSearch, type KnownBackup } from "../../src/jobs/doctor/known-backup.js";
-import { openBackups } from "../../src/world/open-backups.js";
-import { putBackup, storeWith, testFolder } from "../backup/stores.js";
+import { parseVault } from "../../src/cluster-file/vault-url.ts";
+import type { Connection } from "../../src/cluster-file/connection.ts";
+import { readCatalogue } from "../../src/data/backup/catalogue.ts";
+import { noteLastTaken } from "../../src/data/backup/last-taken.ts";
+import type { Store } from "../../src/data/backup/store.ts";
+import { knownBackupOf, type BackupSearch, type KnownBackup } from "../../src/jobs/doctor/known-backup.ts";
+import { openBackups } from "../../src/world/open-backups.ts";
+import { putBackup, storeWith, testFolder } from "../backup/stores.ts";
 
 const found: Connection = {
   name: "trial",

@@ -1,13 +1,13 @@
 /** What doctor says of members whose data does not continue their last backup. */
 import { expect, test } from "vitest";
-import type { DataIdentity } from "../../src/data/lineage/identity.js";
-import { diagnose } from "../../src/engine/diagnosis/diagnose.js";
-import { withBackupWords, withVaults } from "../../src/engine/diagnosis/evidence/access.js";
-import type { BackupEvidence, ClusterEvidence } from "../../src/engine/diagnosis/evidence/cluster-evidence.js";
-import { repairFor } from "../../src/engine/diagnosis/repair.js";
-import { unintendedBreak } from "../../src/jobs/doctor/examine-without-file.js";
-import { readRecordings } from "../repairs/recordings.js";
-import { healthy } from "./sample-evidence.js";
+import type { DataIdentity } from "../../src/data/lineage/identity.ts";
+import { diagnose } from "../../src/engine/diagnosis/diagnose.ts";
+import { withBackupWords, withVaults } from "../../src/engine/diagnosis/evidence/access.ts";
+import type { BackupEvidence, ClusterEvidence } from "../../src/engine/diagnosis/evidence/cluster-evidence.ts";
+import { repairFor } from "../../src/engine/diagnosis/repair.ts";
+import { unintendedBreak } from "../../src/jobs/doctor/examine-without-file.ts";
+import { readRecordings } from "../repairs/recordings.ts";
+import { healthy } from "./sample-evidence.ts";
 
 function findingAt(revision: number, backup: Partial<BackupEvidence> = {}): string | undefined {
   const position = { raftTerm: 2, raftIndex: 99, revision, databaseBytes: 1 };

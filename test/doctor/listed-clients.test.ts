@@ -2,21 +2,21 @@
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { inWorkFolder } from "../../src/base/files/work-folder.js";
-import type { Spec } from "../../src/cluster-file/spec.js";
-import { diagnose } from "../../src/engine/diagnosis/diagnose.js";
-import type { ClusterEvidence } from "../../src/engine/diagnosis/evidence/cluster-evidence.js";
-import { evidenceOf } from "../../src/engine/diagnosis/evidence/of-observation.js";
-import { withoutSecrets } from "../../src/engine/diagnosis/evidence/without-secrets.js";
-import { repairFor } from "../../src/engine/diagnosis/repair.js";
-import { judgeCluster } from "../../src/engine/diagnosis/verdict/judge-cluster.js";
-import { observeAnswers } from "../../src/engine/diagnosis/verdict/observe-answers.js";
-import { observe } from "../../src/engine/observe/observe.js";
-import { doctorWithoutCluster } from "../../src/jobs/doctor/doctor.js";
-import { bundleText } from "../../src/jobs/doctor/bundle.js";
-import { withListedClients } from "../../src/jobs/doctor/examine-clients.js";
-import { ClientsWorld } from "../fake/clients/clients-world.js";
-import { only } from "../scenarios/changes.js";
+import { inWorkFolder } from "../../src/base/files/work-folder.ts";
+import type { Spec } from "../../src/cluster-file/spec.ts";
+import { diagnose } from "../../src/engine/diagnosis/diagnose.ts";
+import type { ClusterEvidence } from "../../src/engine/diagnosis/evidence/cluster-evidence.ts";
+import { evidenceOf } from "../../src/engine/diagnosis/evidence/of-observation.ts";
+import { withoutSecrets } from "../../src/engine/diagnosis/evidence/without-secrets.ts";
+import { repairFor } from "../../src/engine/diagnosis/repair.ts";
+import { judgeCluster } from "../../src/engine/diagnosis/verdict/judge-cluster.ts";
+import { observeAnswers } from "../../src/engine/diagnosis/verdict/observe-answers.ts";
+import { observe } from "../../src/engine/observe/observe.ts";
+import { doctorWithoutCluster } from "../../src/jobs/doctor/doctor.ts";
+import { bundleText } from "../../src/jobs/doctor/bundle.ts";
+import { withListedClients } from "../../src/jobs/doctor/examine-clients.ts";
+import { ClientsWorld } from "../fake/clients/clients-world.ts";
+import { only } from "../scenarios/changes.ts";
 
 const running = (): Promise<ClientsWorld> =>
   ClientsWorld.running(only("abc", { tls: true }), "{ kubeadm: { hosts: [cp1, cp2] } }");

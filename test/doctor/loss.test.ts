@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
-import type { Remedy } from "../../src/base/errors/remedy.js";
-import { diagnose } from "../../src/engine/diagnosis/diagnose.js";
-import type { ClusterEvidence } from "../../src/engine/diagnosis/evidence/cluster-evidence.js";
-import { finds, healthy, logOf } from "./sample-evidence.js";
+import type { Remedy } from "../../src/base/errors/remedy.ts";
+import { diagnose } from "../../src/engine/diagnosis/diagnose.ts";
+import type { ClusterEvidence } from "../../src/engine/diagnosis/evidence/cluster-evidence.ts";
+import { finds, healthy, logOf } from "./sample-evidence.ts";
 
 const replace: Remedy = { kind: "replace-member", member: "a" };
 

@@ -1,16 +1,16 @@
 /** A cluster is not healthy when one of its members was lost during the examination. */
 import { describe, expect, it, vi } from "vitest";
-import { EtcdError, type Member, type MemberMetrics } from "../../src/adapters/etcd/cluster.js";
-import { diagnose } from "../../src/engine/diagnosis/diagnose.js";
-import type { Diagnosis } from "../../src/engine/diagnosis/diagnosis.js";
-import type { ChangeResult } from "../../src/jobs/run/result.js";
-import { withUnreadKeys } from "../../src/jobs/doctor/fix.js";
-import { examineCluster } from "../../src/jobs/doctor/examine-cluster.js";
-import { attempt } from "../fake/attempt.js";
-import { FakeWorld } from "../fake/fake-world.js";
-import { sampleSpec } from "../fake/sample-spec.js";
-import { everyLook } from "./recorded-evidence.js";
-import { healthy } from "./sample-evidence.js";
+import { EtcdError, type Member, type MemberMetrics } from "../../src/adapters/etcd/cluster.ts";
+import { diagnose } from "../../src/engine/diagnosis/diagnose.ts";
+import type { Diagnosis } from "../../src/engine/diagnosis/diagnosis.ts";
+import type { ChangeResult } from "../../src/jobs/run/result.ts";
+import { withUnreadKeys } from "../../src/jobs/doctor/fix.ts";
+import { examineCluster } from "../../src/jobs/doctor/examine-cluster.ts";
+import { attempt } from "../fake/attempt.ts";
+import { FakeWorld } from "../fake/fake-world.ts";
+import { sampleSpec } from "../fake/sample-spec.ts";
+import { everyLook } from "./recorded-evidence.ts";
+import { healthy } from "./sample-evidence.ts";
 
 /** @param answersOf replace those of the member of that name. The keys are read from b, the first follower. */
 async function examined(answersOf: (name: string, world: FakeWorld) => Partial<Member>): Promise<Diagnosis> {

@@ -14,15 +14,15 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { expect, onTestFinished, test } from "vitest";
-import { lostShell } from "../../src/adapters/host/commands/command-failure.js";
-import type { Host } from "../../src/adapters/host/host.js";
-import { ShellHost } from "../../src/adapters/host/shell-host.js";
-import { shellProgram } from "../../src/adapters/host/shell-loop.js";
-import { Shell } from "../../src/adapters/host/shell.js";
-import { fileContext } from "../../src/jobs/connect/file-context.js";
-import { measure } from "../../src/jobs/doctor/measure.js";
-import { measureFolder } from "../../src/jobs/doctor/measure/measure-cluster.js";
-import { needProgram } from "../support/programs.js";
+import { lostShell } from "../../src/adapters/host/commands/command-failure.ts";
+import type { Host } from "../../src/adapters/host/host.ts";
+import { ShellHost } from "../../src/adapters/host/shell-host.ts";
+import { shellProgram } from "../../src/adapters/host/shell-loop.ts";
+import { Shell } from "../../src/adapters/host/shell.ts";
+import { fileContext } from "../../src/jobs/connect/file-context.ts";
+import { measure } from "../../src/jobs/doctor/measure.ts";
+import { measureFolder } from "../../src/jobs/doctor/measure/measure-cluster.ts";
+import { needProgram } from "../support/programs.ts";
 
 const delayMs = 150;
 

@@ -2,10 +2,10 @@
 import { readFileSync } from "node:fs";
 import { brotliDecompressSync } from "node:zlib";
 import { expect, test } from "vitest";
-import { diagnose } from "../../src/engine/diagnosis/diagnose.js";
-import type { Diagnosis } from "../../src/engine/diagnosis/diagnosis.js";
-import type { ClusterEvidence, MemberEvidence } from "../../src/engine/diagnosis/evidence/cluster-evidence.js";
-import { healthy, logOf } from "./sample-evidence.js";
+import { diagnose } from "../../src/engine/diagnosis/diagnose.ts";
+import type { Diagnosis } from "../../src/engine/diagnosis/diagnosis.ts";
+import type { ClusterEvidence, MemberEvidence } from "../../src/engine/diagnosis/evidence/cluster-evidence.ts";
+import { healthy, logOf } from "./sample-evidence.ts";
 
 const access = { ...healthy.access, etcdctlFlags: " --endpoints http://10.0.0.1:2379" };
 const old = "http://10.0.0.1:2380";

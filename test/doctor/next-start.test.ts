@@ -3,12 +3,12 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, it, onTestFinished } from "vitest";
-import { diagnose } from "../../src/engine/diagnosis/diagnose.js";
-import type { ClusterEvidence, MemberEvidence } from "../../src/engine/diagnosis/evidence/cluster-evidence.js";
-import { repairFor } from "../../src/engine/diagnosis/repair.js";
-import type { TriedEdits } from "../../src/engine/observe/settings/edits/tried.js";
-import { bundleText, readBundle } from "../../src/jobs/doctor/bundle.js";
-import { healthy, logOf, withSilent } from "./sample-evidence.js";
+import { diagnose } from "../../src/engine/diagnosis/diagnose.ts";
+import type { ClusterEvidence, MemberEvidence } from "../../src/engine/diagnosis/evidence/cluster-evidence.ts";
+import { repairFor } from "../../src/engine/diagnosis/repair.ts";
+import type { TriedEdits } from "../../src/engine/observe/settings/edits/tried.ts";
+import { bundleText, readBundle } from "../../src/jobs/doctor/bundle.ts";
+import { healthy, logOf, withSilent } from "./sample-evidence.ts";
 
 const at = { path: "/etc/etcd.env", line: 3 };
 const tried: TriedEdits = {

@@ -1,10 +1,10 @@
 /** What doctor says of an endpoint or a login that gives no answer. */
 import { describe, expect, test } from "vitest";
-import { failureCodes } from "../../src/adapters/etcd/cluster.js";
-import { diagnose } from "../../src/engine/diagnosis/diagnose.js";
-import type { Silence, StatusEvidence } from "../../src/engine/diagnosis/evidence/api-evidence.js";
-import type { ClusterEvidence, MemberEvidence } from "../../src/engine/diagnosis/evidence/cluster-evidence.js";
-import { withSilent } from "./sample-evidence.js";
+import { failureCodes } from "../../src/adapters/etcd/cluster.ts";
+import { diagnose } from "../../src/engine/diagnosis/diagnose.ts";
+import type { Silence, StatusEvidence } from "../../src/engine/diagnosis/evidence/api-evidence.ts";
+import type { ClusterEvidence, MemberEvidence } from "../../src/engine/diagnosis/evidence/cluster-evidence.ts";
+import { withSilent } from "./sample-evidence.ts";
 
 const hanging: Silence = { state: "silent", kind: "deadline", why: "no answer within 5000 ms" };
 

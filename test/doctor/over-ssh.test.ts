@@ -1,6 +1,6 @@
 /** What doctor says with the logs and files of the hosts, and no answer of the API. */
 import { expect, test } from "vitest";
-import { diagnose } from "../../src/engine/diagnosis/diagnose.js";
+import { diagnose } from "../../src/engine/diagnosis/diagnose.ts";
 
 const names = ["a", "b", "c"];
 const settings = { "initial-cluster": names.map((name) => `${name}=http://${name}:2380`).join() };

@@ -1,13 +1,13 @@
 /** A member of quorate's own is stopped, so only its unit and the drop-ins show its flags. */
 import { expect, test } from "vitest";
-import { observe } from "../../src/engine/observe/observe.js";
-import { reachableHost } from "../../src/engine/observe/observation.js";
-import { examinedHostOf } from "../../src/jobs/doctor/hosts/examined-host.js";
-import { subjectOf } from "../../src/jobs/doctor/hosts/examine-hosts.js";
-import { startFiles } from "../../src/jobs/doctor/hosts/start-files.js";
-import type { FakeMachine } from "../fake/fake-machine.js";
-import { running } from "../fake/restoring.js";
-import { addDropIn, dropInPath, replaceCommand } from "../fake/with-drop-in.js";
+import { observe } from "../../src/engine/observe/observe.ts";
+import { reachableHost } from "../../src/engine/observe/observation.ts";
+import { examinedHostOf } from "../../src/jobs/doctor/hosts/examined-host.ts";
+import { subjectOf } from "../../src/jobs/doctor/hosts/examine-hosts.ts";
+import { startFiles } from "../../src/jobs/doctor/hosts/start-files.ts";
+import type { FakeMachine } from "../fake/fake-machine.ts";
+import { running } from "../fake/restoring.ts";
+import { addDropIn, dropInPath, replaceCommand } from "../fake/with-drop-in.ts";
 
 async function examined(edit: (machine: FakeMachine) => void) {
   const world = await running();

@@ -1,9 +1,9 @@
 /** Members that refuse quorate's certificate log each of its attempts. */
 import { expect, test } from "vitest";
-import { diagnose } from "../../src/engine/diagnosis/diagnose.js";
-import type { MemberEvidence } from "../../src/engine/diagnosis/evidence/cluster-evidence.js";
-import { reasonOf } from "../../src/engine/diagnosis/evidence/log/patterns/peer-failure.js";
-import { logOf, withSilent } from "./sample-evidence.js";
+import { diagnose } from "../../src/engine/diagnosis/diagnose.ts";
+import type { MemberEvidence } from "../../src/engine/diagnosis/evidence/cluster-evidence.ts";
+import { reasonOf } from "../../src/engine/diagnosis/evidence/log/patterns/peer-failure.ts";
+import { logOf, withSilent } from "./sample-evidence.ts";
 
 function causesOf(port: string, reason: string, code = "ERR_SSL_SSLV3_ALERT_BAD_CERTIFICATE"): string[] {
   const names = ["a", "b", "c"];

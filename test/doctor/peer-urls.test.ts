@@ -1,10 +1,10 @@
 /** Listeners, advertised URLs and the member list are compared in every part, and the advice names the flag. */
 import { expect, test } from "vitest";
-import { diagnose } from "../../src/engine/diagnosis/diagnose.js";
-import type { ClusterEvidence, MemberEvidence } from "../../src/engine/diagnosis/evidence/cluster-evidence.js";
-import type { DialEvidence } from "../../src/engine/diagnosis/evidence/host-evidence.js";
-import type { Finding } from "../../src/engine/diagnosis/finding.js";
-import { healthy, logOf } from "./sample-evidence.js";
+import { diagnose } from "../../src/engine/diagnosis/diagnose.ts";
+import type { ClusterEvidence, MemberEvidence } from "../../src/engine/diagnosis/evidence/cluster-evidence.ts";
+import type { DialEvidence } from "../../src/engine/diagnosis/evidence/host-evidence.ts";
+import type { Finding } from "../../src/engine/diagnosis/finding.ts";
+import { healthy, logOf } from "./sample-evidence.ts";
 
 const numbers = [1, 2, 3];
 

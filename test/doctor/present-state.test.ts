@@ -1,15 +1,15 @@
 /** A cause is certain only while the present state still shows it. */
 import { describe, expect, test } from "vitest";
-import { diagnose } from "../../src/engine/diagnosis/diagnose.js";
-import type { ClusterEvidence, MemberEvidence } from "../../src/engine/diagnosis/evidence/cluster-evidence.js";
-import type { FilesEvidence } from "../../src/engine/diagnosis/evidence/data-evidence.js";
-import type { ChangesEvidence, SupervisorEvidence } from "../../src/engine/diagnosis/evidence/host-evidence.js";
-import { fatalKinds } from "../../src/engine/diagnosis/evidence/log/patterns/ending.js";
-import { lastingEnd } from "../../src/engine/diagnosis/judges/ending/runs.js";
-import { isOutage } from "../../src/engine/diagnosis/rank.js";
-import { repairFor } from "../../src/engine/diagnosis/repair.js";
-import { everyLook } from "./recorded-evidence.js";
-import { healthy, logOf, withSilent } from "./sample-evidence.js";
+import { diagnose } from "../../src/engine/diagnosis/diagnose.ts";
+import type { ClusterEvidence, MemberEvidence } from "../../src/engine/diagnosis/evidence/cluster-evidence.ts";
+import type { FilesEvidence } from "../../src/engine/diagnosis/evidence/data-evidence.ts";
+import type { ChangesEvidence, SupervisorEvidence } from "../../src/engine/diagnosis/evidence/host-evidence.ts";
+import { fatalKinds } from "../../src/engine/diagnosis/evidence/log/patterns/ending.ts";
+import { lastingEnd } from "../../src/engine/diagnosis/judges/ending/runs.ts";
+import { isOutage } from "../../src/engine/diagnosis/rank.ts";
+import { repairFor } from "../../src/engine/diagnosis/repair.ts";
+import { everyLook } from "./recorded-evidence.ts";
+import { healthy, logOf, withSilent } from "./sample-evidence.ts";
 
 const sound: FilesEvidence = {
   database: { revision: 9, appliedIndex: 20, alarms: [] },

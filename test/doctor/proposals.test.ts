@@ -1,10 +1,10 @@
 import { describe, expect, it } from "vitest";
-import { parseSpec } from "../../src/cluster-file/load.js";
-import { unifiedDiff } from "../../src/render/diff.js";
-import type { Measurement, Proposal } from "../../src/jobs/doctor/measure/measurement.js";
-import { percentilesOf } from "../../src/jobs/doctor/measure/measure-host.js";
-import { proposeQuota, proposeTimeouts, type Room } from "../../src/jobs/doctor/measure/propose.js";
-import { withSetting } from "../../src/jobs/doctor/measure/with-setting.js";
+import { parseSpec } from "../../src/cluster-file/load.ts";
+import { unifiedDiff } from "../../src/render/diff.ts";
+import type { Measurement, Proposal } from "../../src/jobs/doctor/measure/measurement.ts";
+import { percentilesOf } from "../../src/jobs/doctor/measure/measure-host.ts";
+import { proposeQuota, proposeTimeouts, type Room } from "../../src/jobs/doctor/measure/propose.ts";
+import { withSetting } from "../../src/jobs/doctor/measure/with-setting.ts";
 
 const values = (proposals: readonly Proposal[]): string[] =>
   proposals.map(({ setting, value }) => `${setting} ${value}`);

@@ -1,10 +1,10 @@
 import { expect, test } from "vitest";
-import type { KeyReading, Kv } from "../../src/adapters/etcd/keys/api.js";
-import { readKeys } from "../../src/adapters/etcd/keys/read-keys.js";
-import type { MemberEvidence } from "../../src/engine/diagnosis/evidence/cluster-evidence.js";
-import { readUsage } from "../../src/jobs/doctor/read-usage.js";
-import type { ConnectionWorld } from "../../src/world/world.js";
-import { healthy } from "./sample-evidence.js";
+import type { KeyReading, Kv } from "../../src/adapters/etcd/keys/api.ts";
+import { readKeys } from "../../src/adapters/etcd/keys/read-keys.ts";
+import type { MemberEvidence } from "../../src/engine/diagnosis/evidence/cluster-evidence.ts";
+import { readUsage } from "../../src/jobs/doctor/read-usage.ts";
+import type { ConnectionWorld } from "../../src/world/world.ts";
+import { healthy } from "./sample-evidence.ts";
 
 const values = (count: number, bytes: number) => Array<Buffer>(count).fill(Buffer.alloc(bytes));
 

@@ -1,6 +1,6 @@
 /** The evidence of every recorded trial, for tests that change it. */
-import type { ClusterEvidence } from "../../src/engine/diagnosis/evidence/cluster-evidence.js";
-import { recordings } from "./trials/recordings.js";
+import type { ClusterEvidence } from "../../src/engine/diagnosis/evidence/cluster-evidence.ts";
+import { recordings } from "./trials/recordings.ts";
 
 export interface Look {
   readonly name: string;

@@ -3,12 +3,12 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
-import { diagnose } from "../../src/engine/diagnosis/diagnose.js";
-import { doctorLines } from "../../src/render/doctor-text.js";
-import { plain } from "../../src/render/style.js";
-import { readBundle } from "../../src/jobs/doctor/bundle.js";
-import { grade } from "./trials/grade.js";
-import { nameOf, recordedFolder, recordings } from "./trials/recordings.js";
+import { diagnose } from "../../src/engine/diagnosis/diagnose.ts";
+import { doctorLines } from "../../src/render/doctor-text.ts";
+import { plain } from "../../src/render/style.ts";
+import { readBundle } from "../../src/jobs/doctor/bundle.ts";
+import { grade } from "./trials/grade.ts";
+import { nameOf, recordedFolder, recordings } from "./trials/recordings.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "quorate-recorded-"));
 afterAll(() => rmSync(folder, { recursive: true }));

@@ -1,10 +1,10 @@
 /** What `doctor --fix` would do about the recorded evidence of real faults. */
 import { describe, expect, test } from "vitest";
-import { diagnose } from "../../src/engine/diagnosis/diagnose.js";
-import type { ClusterEvidence } from "../../src/engine/diagnosis/evidence/cluster-evidence.js";
-import { repairFor, type NoRepair, type Repair } from "../../src/engine/diagnosis/repair.js";
-import { finds } from "./sample-evidence.js";
-import { recordings } from "./trials/recordings.js";
+import { diagnose } from "../../src/engine/diagnosis/diagnose.ts";
+import type { ClusterEvidence } from "../../src/engine/diagnosis/evidence/cluster-evidence.ts";
+import { repairFor, type NoRepair, type Repair } from "../../src/engine/diagnosis/repair.ts";
+import { finds } from "./sample-evidence.ts";
+import { recordings } from "./trials/recordings.ts";
 
 const all = recordings();
 

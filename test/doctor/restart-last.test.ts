@@ -1,12 +1,12 @@
 /** Followed from the top, doctor's steps restart no member before that start can work. */
 import * as fc from "fast-check";
 import { expect, it } from "vitest";
-import { byHand, onlyIf, otherwise, restarting } from "../../src/base/errors/advice.js";
-import type { Remedy } from "../../src/base/errors/remedy.js";
-import { diagnose } from "../../src/engine/diagnosis/diagnose.js";
-import type { MemberEvidence } from "../../src/engine/diagnosis/evidence/cluster-evidence.js";
-import type { Found } from "../../src/engine/diagnosis/finding.js";
-import { finds, healthy } from "./sample-evidence.js";
+import { byHand, onlyIf, otherwise, restarting } from "../../src/base/errors/advice.ts";
+import type { Remedy } from "../../src/base/errors/remedy.ts";
+import { diagnose } from "../../src/engine/diagnosis/diagnose.ts";
+import type { MemberEvidence } from "../../src/engine/diagnosis/evidence/cluster-evidence.ts";
+import type { Found } from "../../src/engine/diagnosis/finding.ts";
+import { finds, healthy } from "./sample-evidence.ts";
 
 const names = ["a", "b", "c"];
 const at = { path: "/etc/etcd.env", line: 3 };

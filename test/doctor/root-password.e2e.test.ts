@@ -1,8 +1,8 @@
 import { expect, onTestFinished, test } from "vitest";
-import type { Diagnosis } from "../../src/engine/diagnosis/diagnosis.js";
-import { follow } from "./trials/ending/members.js";
-import { localShell, quoted } from "./trials/shell.js";
-import { endpointsOf, mustCtl, plainEtcd } from "./trials/staging/plain-etcd.js";
+import type { Diagnosis } from "../../src/engine/diagnosis/diagnosis.ts";
+import { follow } from "./trials/ending/members.ts";
+import { localShell, quoted } from "./trials/shell.ts";
+import { endpointsOf, mustCtl, plainEtcd } from "./trials/staging/plain-etcd.ts";
 
 test("doctor's steps give root a new password, and keep the keys", async () => {
   const version = "3.5.30";

@@ -1,9 +1,9 @@
 /** Evidence and findings for the tests of what doctor does with any of them. */
-import { byHand } from "../../src/base/errors/advice.js";
-import type { Found, Judge } from "../../src/engine/diagnosis/finding.js";
-import type { ClusterEvidence } from "../../src/engine/diagnosis/evidence/cluster-evidence.js";
-import type { LogEvent, LogEvidence } from "../../src/engine/diagnosis/evidence/log-evidence.js";
-import type { Cause, ClusterVerdict } from "../../src/engine/observe/verdict.js";
+import { byHand } from "../../src/base/errors/advice.ts";
+import type { Found, Judge } from "../../src/engine/diagnosis/finding.ts";
+import type { ClusterEvidence } from "../../src/engine/diagnosis/evidence/cluster-evidence.ts";
+import type { LogEvent, LogEvidence } from "../../src/engine/diagnosis/evidence/log-evidence.ts";
+import type { Cause, ClusterVerdict } from "../../src/engine/observe/verdict.ts";
 
 const names = ["a", "b", "c"];
 

@@ -1,10 +1,10 @@
 /** Expired certificates that etcd has made itself, with --auto-tls. No CA can sign them again. */
 import { expect, test } from "vitest";
-import { diagnose } from "../../src/engine/diagnosis/diagnose.js";
-import type { Diagnosis } from "../../src/engine/diagnosis/diagnosis.js";
-import type { ServedEvidence } from "../../src/engine/diagnosis/evidence/api-evidence.js";
-import type { MemberEvidence } from "../../src/engine/diagnosis/evidence/cluster-evidence.js";
-import { healthy } from "./sample-evidence.js";
+import { diagnose } from "../../src/engine/diagnosis/diagnose.ts";
+import type { Diagnosis } from "../../src/engine/diagnosis/diagnosis.ts";
+import type { ServedEvidence } from "../../src/engine/diagnosis/evidence/api-evidence.ts";
+import type { MemberEvidence } from "../../src/engine/diagnosis/evidence/cluster-evidence.ts";
+import { healthy } from "./sample-evidence.ts";
 
 const expired = { subject: "O=etcd", issuer: "O=etcd", notBefore: 0, notAfter: healthy.at - 1, names: [] };
 const ofCa = { ...expired, subject: "CN=a", issuer: "CN=ca" };

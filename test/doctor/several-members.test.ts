@@ -1,9 +1,9 @@
 /** What only the logs and files of several members show together. */
 import { describe, expect, test } from "vitest";
-import { diagnose } from "../../src/engine/diagnosis/diagnose.js";
-import type { ClusterEvidence, MemberEvidence } from "../../src/engine/diagnosis/evidence/cluster-evidence.js";
-import { digestLines } from "../../src/engine/diagnosis/evidence/log/digest/digest-lines.js";
-import { recordings } from "./trials/recordings.js";
+import { diagnose } from "../../src/engine/diagnosis/diagnose.ts";
+import type { ClusterEvidence, MemberEvidence } from "../../src/engine/diagnosis/evidence/cluster-evidence.ts";
+import { digestLines } from "../../src/engine/diagnosis/evidence/log/digest/digest-lines.ts";
+import { recordings } from "./trials/recordings.ts";
 
 /** The lines of a start of etcd 3.5. */
 function started(name: string, revision: number, index: number, ...later: readonly object[]): MemberEvidence {

@@ -1,8 +1,8 @@
 /** doctor's sample on a real cluster: short only while nothing is suspicious. */
 import { afterAll, beforeAll, expect, test } from "vitest";
-import type { Examination } from "../../src/jobs/doctor/examination.js";
-import { LocalOperator } from "../cli/quorate.js";
-import { execute } from "../lab/execute.js";
+import type { Examination } from "../../src/jobs/doctor/examination.ts";
+import { LocalOperator } from "../cli/quorate.ts";
+import { execute } from "../lab/execute.ts";
 
 const operator = new LocalOperator();
 const doctor = async (...flags: readonly string[]): Promise<Pick<Examination, "diagnosis" | "sample">> =>

@@ -1,19 +1,19 @@
 /** What `status` and doctor say about full and read-only disks, on one, two or all three hosts. */
 import { describe, expect, test } from "vitest";
-import type { DiskFact } from "../../src/adapters/host/host.js";
-import { disksOf } from "../../src/adapters/host/observe/observe-disk.js";
-import { Sections } from "../../src/adapters/host/observe/observe-sections.js";
-import { namesText } from "../../src/base/errors/advice.js";
-import { diagnose } from "../../src/engine/diagnosis/diagnose.js";
-import type { ClusterEvidence } from "../../src/engine/diagnosis/evidence/cluster-evidence.js";
-import { evidenceOf, type Answers } from "../../src/engine/diagnosis/evidence/of-observation.js";
-import { judgeNamed } from "../../src/engine/diagnosis/judges/every-judge.js";
-import { repairFor } from "../../src/engine/diagnosis/repair.js";
-import { judgeCluster } from "../../src/engine/diagnosis/verdict/judge-cluster.js";
-import { disksOn, diskStateOf } from "../../src/engine/observe/disk-room.js";
-import { diskWarnings } from "../../src/render/disk-text.js";
-import { answering, hostWith, refusing, specAt } from "../causes/evidence.js";
-import { finds } from "./sample-evidence.js";
+import type { DiskFact } from "../../src/adapters/host/host.ts";
+import { disksOf } from "../../src/adapters/host/observe/observe-disk.ts";
+import { Sections } from "../../src/adapters/host/observe/observe-sections.ts";
+import { namesText } from "../../src/base/errors/advice.ts";
+import { diagnose } from "../../src/engine/diagnosis/diagnose.ts";
+import type { ClusterEvidence } from "../../src/engine/diagnosis/evidence/cluster-evidence.ts";
+import { evidenceOf, type Answers } from "../../src/engine/diagnosis/evidence/of-observation.ts";
+import { judgeNamed } from "../../src/engine/diagnosis/judges/every-judge.ts";
+import { repairFor } from "../../src/engine/diagnosis/repair.ts";
+import { judgeCluster } from "../../src/engine/diagnosis/verdict/judge-cluster.ts";
+import { disksOn, diskStateOf } from "../../src/engine/observe/disk-room.ts";
+import { diskWarnings } from "../../src/render/disk-text.ts";
+import { answering, hostWith, refusing, specAt } from "../causes/evidence.ts";
+import { finds } from "./sample-evidence.ts";
 
 const mebibyte = 2 ** 20;
 const roomy: DiskFact = { real: "/data", mount: "/data", freeBytes: 2 ** 33, readOnly: false, noExec: false };

@@ -1,12 +1,12 @@
 /** The cases of slowness that trials cannot make at will: what must not be blamed, and what happens only once. */
 import { expect, test } from "vitest";
-import { diagnose } from "../../src/engine/diagnosis/diagnose.js";
-import { slowJudges } from "../../src/engine/diagnosis/judges/slow/judges.js";
-import type { MetricsEvidence, StatusEvidence } from "../../src/engine/diagnosis/evidence/api-evidence.js";
-import type { MemberEvidence } from "../../src/engine/diagnosis/evidence/cluster-evidence.js";
-import { digestLines } from "../../src/engine/diagnosis/evidence/log/digest/digest-lines.js";
-import type { LogEvent } from "../../src/engine/diagnosis/evidence/log-evidence.js";
-import { logOf } from "./sample-evidence.js";
+import { diagnose } from "../../src/engine/diagnosis/diagnose.ts";
+import { slowJudges } from "../../src/engine/diagnosis/judges/slow/judges.ts";
+import type { MetricsEvidence, StatusEvidence } from "../../src/engine/diagnosis/evidence/api-evidence.ts";
+import type { MemberEvidence } from "../../src/engine/diagnosis/evidence/cluster-evidence.ts";
+import { digestLines } from "../../src/engine/diagnosis/evidence/log/digest/digest-lines.ts";
+import type { LogEvent } from "../../src/engine/diagnosis/evidence/log-evidence.ts";
+import { logOf } from "./sample-evidence.ts";
 
 const start = Date.parse("2026-03-01T12:00:00Z");
 

@@ -1,9 +1,9 @@
 /** What no trial can show: hours without a compaction, and more keys than doctor reads. */
 import { describe, expect, test } from "vitest";
-import { diagnose } from "../../src/engine/diagnosis/diagnose.js";
-import { spaceJudges } from "../../src/engine/diagnosis/judges/space/judges.js";
-import type { StatusEvidence, UsageEvidence } from "../../src/engine/diagnosis/evidence/api-evidence.js";
-import type { ClusterEvidence } from "../../src/engine/diagnosis/evidence/cluster-evidence.js";
+import { diagnose } from "../../src/engine/diagnosis/diagnose.ts";
+import { spaceJudges } from "../../src/engine/diagnosis/judges/space/judges.ts";
+import type { StatusEvidence, UsageEvidence } from "../../src/engine/diagnosis/evidence/api-evidence.ts";
+import type { ClusterEvidence } from "../../src/engine/diagnosis/evidence/cluster-evidence.ts";
 
 const at = Date.parse("2026-03-01T12:00:00Z");
 const hoursAgo = (hours: number): number => at / 1000 - hours * 3600;

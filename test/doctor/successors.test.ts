@@ -1,9 +1,9 @@
 /** What doctor makes of hosts that have taken the names of lost members. */
 import { expect, test } from "vitest";
-import { diagnose } from "../../src/engine/diagnosis/diagnose.js";
-import type { ClusterEvidence, MemberEvidence } from "../../src/engine/diagnosis/evidence/cluster-evidence.js";
-import { repairFor } from "../../src/engine/diagnosis/repair.js";
-import { healthy } from "./sample-evidence.js";
+import { diagnose } from "../../src/engine/diagnosis/diagnose.ts";
+import type { ClusterEvidence, MemberEvidence } from "../../src/engine/diagnosis/evidence/cluster-evidence.ts";
+import { repairFor } from "../../src/engine/diagnosis/repair.ts";
+import { healthy } from "./sample-evidence.ts";
 
 function serving(revision: number, backedUp: readonly string[]): ClusterEvidence {
   const status = { isLearner: false, raftTerm: 2, raftIndex: 9, revision, databaseBytes: 20_480 };

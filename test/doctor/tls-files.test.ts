@@ -1,15 +1,15 @@
 /** doctor and status name a file for TLS that is gone from a host, and their advice brings it back. */
 import { join } from "node:path";
 import { expect, it } from "vitest";
-import { diagnose } from "../../src/engine/diagnosis/diagnose.js";
-import type { ClusterEvidence } from "../../src/engine/diagnosis/evidence/cluster-evidence.js";
-import { gatherEvidence } from "../../src/engine/diagnosis/evidence/gather.js";
-import { evidenceOf } from "../../src/engine/diagnosis/evidence/of-observation.js";
-import { causesIn } from "../../src/engine/diagnosis/verdict/causes.js";
-import { trustRoot } from "../../src/engine/observe/question.js";
-import { attempt } from "../fake/attempt.js";
-import { FakeWorld } from "../fake/fake-world.js";
-import { sampleSpec } from "../fake/sample-spec.js";
+import { diagnose } from "../../src/engine/diagnosis/diagnose.ts";
+import type { ClusterEvidence } from "../../src/engine/diagnosis/evidence/cluster-evidence.ts";
+import { gatherEvidence } from "../../src/engine/diagnosis/evidence/gather.ts";
+import { evidenceOf } from "../../src/engine/diagnosis/evidence/of-observation.ts";
+import { causesIn } from "../../src/engine/diagnosis/verdict/causes.ts";
+import { trustRoot } from "../../src/engine/observe/question.ts";
+import { attempt } from "../fake/attempt.ts";
+import { FakeWorld } from "../fake/fake-world.ts";
+import { sampleSpec } from "../fake/sample-spec.ts";
 
 async function running(spec = sampleSpec()): Promise<FakeWorld> {
   const world = new FakeWorld(spec);

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { accessTo } from "../../src/engine/diagnosis/evidence/access.js";
-import { certificateRefused } from "../../src/engine/diagnosis/judges/tls/refused.js";
+import { accessTo } from "../../src/engine/diagnosis/evidence/access.ts";
+import { certificateRefused } from "../../src/engine/diagnosis/judges/tls/refused.ts";
 
 test("the advice to name a CA also names the member that a search has found", () => {
   const url = "https://a:2379";

@@ -1,7 +1,7 @@
 /** A member that has waited for Raft during an outage, and whose metrics cannot be read after the repair. */
 import { expect, test } from "vitest";
-import type { ClusterEvidence } from "../../src/engine/diagnosis/evidence/cluster-evidence.js";
-import { waitsOf } from "../../src/engine/diagnosis/judges/slow/waits.js";
+import type { ClusterEvidence } from "../../src/engine/diagnosis/evidence/cluster-evidence.ts";
+import { waitsOf } from "../../src/engine/diagnosis/judges/slow/waits.ts";
 
 const at = Date.parse("2026-03-01T12:00:00Z");
 

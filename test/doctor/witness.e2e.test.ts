@@ -2,10 +2,10 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
-import { said } from "../cli/quorate.js";
-import { BrokenCluster } from "../recovery/broken-cluster.js";
-import { until } from "../support/until.js";
-import { databaseIn, overwrite } from "../truth/catalogue/harms.js";
+import { said } from "../cli/quorate.ts";
+import { BrokenCluster } from "../recovery/broken-cluster.ts";
+import { until } from "../support/until.ts";
+import { databaseIn, overwrite } from "../truth/catalogue/harms.ts";
 
 const cluster = new BrokenCluster("3.5.30");
 afterAll(() => cluster.leave());

@@ -4,11 +4,11 @@ import { once } from "node:events";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import type { DrillReport } from "../../src/index.js";
-import { said } from "../cli/quorate.js";
-import { DatabaseCluster } from "../maintenance/database-cluster.js";
-import { onVersion } from "../support/matrix.js";
-import { until } from "../support/until.js";
+import type { DrillReport } from "../../src/index.ts";
+import { said } from "../cli/quorate.ts";
+import { DatabaseCluster } from "../maintenance/database-cluster.ts";
+import { onVersion } from "../support/matrix.ts";
+import { until } from "../support/until.ts";
 
 const consent = ["--yes", "--name", "trial"];
 

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { actionToFinish } from "../../src/jobs/drill/finish.js";
+import { actionToFinish } from "../../src/jobs/drill/finish.ts";
 
 const membership = (desired: string, spares: string, listed: string) => ({
   desired: desired.split(" "),

@@ -1,13 +1,13 @@
 /** Which fault a drill plans, and when it refuses. */
 import { describe, expect, it } from "vitest";
-import { reportOf } from "../../src/jobs/drill/report.js";
-import { parseSpec } from "../../src/cluster-file/load.js";
-import { planDrill, type DrillOptions } from "../../src/jobs/drill/plan-drill.js";
-import { withMember } from "../../src/engine/observe/facts.js";
-import { kindOf } from "../../src/engine/steps/kinds.js";
-import { attempt } from "../fake/attempt.js";
-import { FakeWorld } from "../fake/fake-world.js";
-import { sampleSpec } from "../fake/sample-spec.js";
+import { reportOf } from "../../src/jobs/drill/report.ts";
+import { parseSpec } from "../../src/cluster-file/load.ts";
+import { planDrill, type DrillOptions } from "../../src/jobs/drill/plan-drill.ts";
+import { withMember } from "../../src/engine/observe/facts.ts";
+import { kindOf } from "../../src/engine/steps/kinds.ts";
+import { attempt } from "../fake/attempt.ts";
+import { FakeWorld } from "../fake/fake-world.ts";
+import { sampleSpec } from "../fake/sample-spec.ts";
 
 async function running(spec = sampleSpec()): Promise<FakeWorld> {
   const world = new FakeWorld(spec);

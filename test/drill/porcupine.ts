@@ -2,9 +2,9 @@
 import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import type { History } from "../../src/jobs/drill/history.js";
-import { judge } from "../../src/jobs/drill/oracle/judge.js";
-import { builtFromGo } from "../support/built-from-go.js";
+import type { History } from "../../src/jobs/drill/history.ts";
+import { judge } from "../../src/jobs/drill/oracle/judge.ts";
+import { builtFromGo } from "../support/built-from-go.ts";
 
 /** Builds the program once. @returns its path */
 export const needPorcupine = (): string => builtFromGo(join(import.meta.dirname, "porcupine"), "check");

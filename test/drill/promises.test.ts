@@ -1,12 +1,12 @@
 /** What a freeze and a cut promise, judged on a history and on the members' statuses. The member a has the fault. */
 import { describe, expect, it } from "vitest";
-import { witnessName, type History } from "../../src/jobs/drill/history.js";
-import { judge } from "../../src/jobs/drill/oracle/judge.js";
-import { promisesOfFault, promisesOfHealing, type FaultSeen } from "../../src/jobs/drill/promises.js";
-import { reportOf } from "../../src/jobs/drill/report.js";
-import { electionsIn, raisedTermAlone, wasCutOff, wasFrozen, type Sighting } from "../../src/jobs/drill/sightings.js";
-import { timelineOf } from "../../src/jobs/drill/conclude.js";
-import { soundHistory } from "../workload/sample-history.js";
+import { witnessName, type History } from "../../src/jobs/drill/history.ts";
+import { judge } from "../../src/jobs/drill/oracle/judge.ts";
+import { promisesOfFault, promisesOfHealing, type FaultSeen } from "../../src/jobs/drill/promises.ts";
+import { reportOf } from "../../src/jobs/drill/report.ts";
+import { electionsIn, raisedTermAlone, wasCutOff, wasFrozen, type Sighting } from "../../src/jobs/drill/sightings.ts";
+import { timelineOf } from "../../src/jobs/drill/conclude.ts";
+import { soundHistory } from "../workload/sample-history.ts";
 
 const span = { from: 400, to: 1_000, isWhole: true };
 const saw = (member: string, at: number, term: number, leader?: string, index = 1): Sighting => ({

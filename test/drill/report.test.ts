@@ -1,11 +1,11 @@
 /** How the evidence of a drill becomes its verdict. */
 import { expect, it, vi } from "vitest";
-import { drillsSummary } from "../../src/render/drill-text.js";
-import type { Workload } from "../../src/jobs/drill/clients/workload.js";
-import { endOfRun, underLoad, wasHeldUp } from "../../src/jobs/drill/under-load.js";
-import { reportOf, type DrillEvidence } from "../../src/jobs/drill/report.js";
-import type { FindingKind, Verdict } from "../../src/jobs/drill/verdict.js";
-import type { ErrorCode } from "../../src/base/errors/errors.js";
+import { drillsSummary } from "../../src/render/drill-text.ts";
+import type { Workload } from "../../src/jobs/drill/clients/workload.ts";
+import { endOfRun, underLoad, wasHeldUp } from "../../src/jobs/drill/under-load.ts";
+import { reportOf, type DrillEvidence } from "../../src/jobs/drill/report.ts";
+import type { FindingKind, Verdict } from "../../src/jobs/drill/verdict.ts";
+import type { ErrorCode } from "../../src/base/errors/errors.ts";
 
 const subject = { run: "1", cluster: "x", at: "", fault: "kill-leader", member: "a", version: "3.5.30" } as const;
 

@@ -1,12 +1,12 @@
 import { expect, test } from "vitest";
-import type { DrillReport } from "../../src/adapters/records/drill-report.js";
-import type { Step } from "../../src/engine/steps/kinds.js";
-import { planDrill } from "../../src/jobs/drill/plan-drill.js";
-import { unfinishedReport } from "../../src/jobs/drill/report.js";
-import { memberToTakeOver, takeOverLostMember } from "../../src/jobs/run/take-over-drill.js";
-import { attempt } from "../fake/attempt.js";
-import { FakeWorld } from "../fake/fake-world.js";
-import { sampleSpec } from "../fake/sample-spec.js";
+import type { DrillReport } from "../../src/adapters/records/drill-report.ts";
+import type { Step } from "../../src/engine/steps/kinds.ts";
+import { planDrill } from "../../src/jobs/drill/plan-drill.ts";
+import { unfinishedReport } from "../../src/jobs/drill/report.ts";
+import { memberToTakeOver, takeOverLostMember } from "../../src/jobs/run/take-over-drill.ts";
+import { attempt } from "../fake/attempt.ts";
+import { FakeWorld } from "../fake/fake-world.ts";
+import { sampleSpec } from "../fake/sample-spec.ts";
 
 const at = "2026-01-01T00:00:00.000Z";
 const soon = Date.parse("2026-01-01T00:01:00.000Z");

@@ -1,6 +1,6 @@
 /** The cluster files from which edits start. */
-import { crl, pair, pairs, pkiFile } from "./certificates.js";
-import { changed, type Changes, type File } from "./edit.js";
+import { crl, pair, pairs, pkiFile } from "./certificates.ts";
+import { changed, type Changes, type File } from "./edit.ts";
 
 export const suitesFor = (key: "RSA" | "ECDSA"): string =>
   `TLS_ECDHE_${key}_WITH_AES_128_GCM_SHA256,TLS_ECDHE_${key}_WITH_AES_256_GCM_SHA384`;

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { caseNamed, drawnCase, localEdits, singles } from "./cases.js";
-import { fieldsSetBy, isBelow, notEdited, schemaFields } from "./fields.js";
-import { hostEdits } from "./host-edits.js";
+import { caseNamed, drawnCase, localEdits, singles } from "./cases.ts";
+import { fieldsSetBy, isBelow, notEdited, schemaFields } from "./fields.ts";
+import { hostEdits } from "./host-edits.ts";
 
 const edited = [...localEdits, ...hostEdits].flatMap(fieldsSetBy);
 

@@ -1,10 +1,10 @@
 /** A case is a cluster file and some edits of it. Its ID says all of that, such as `own:quota+any-peer@3.6.16`. */
 import * as fc from "fast-check";
-import { draw } from "../support/draw.js";
-import type { BaseName } from "./bases.js";
-import { overlap, type Edit, type End } from "./edit.js";
-import { flagEdits, otherEdits, portEdits } from "./local-edits.js";
-import { tlsEdits } from "./tls-edits.js";
+import { draw } from "../support/draw.ts";
+import type { BaseName } from "./bases.ts";
+import { overlap, type Edit, type End } from "./edit.ts";
+import { flagEdits, otherEdits, portEdits } from "./local-edits.ts";
+import { tlsEdits } from "./tls-edits.ts";
 
 export interface EditCase {
   readonly id: string;

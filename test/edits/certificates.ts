@@ -1,8 +1,8 @@
 /** The certificates that cluster files supply. openssl makes them in `pki`, beside the cluster's directory. */
 import { appendFileSync, mkdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { openssl, opensslCa, opensslLeaf } from "../pki/openssl.js";
-import type { Value } from "./edit.js";
+import { openssl, opensslCa, opensslLeaf } from "../pki/openssl.ts";
+import type { Value } from "./edit.ts";
 
 type Request = NonNullable<Parameters<typeof opensslLeaf>[3]> & {
   readonly issuer?: string;

@@ -1,6 +1,6 @@
 /** Reads from the output of `quorate up --json` how quorate says that the run has ended. */
-import type { Ended } from "../cli/quorate.js";
-import type { End } from "./edit.js";
+import type { Ended } from "../cli/quorate.ts";
+import type { End } from "./edit.ts";
 
 interface Problem {
   readonly code: string;

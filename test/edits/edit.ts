@@ -1,5 +1,5 @@
 /** An edit of a cluster file is a set of values by their paths. */
-import type { BaseName } from "./bases.js";
+import type { BaseName } from "./bases.ts";
 
 export type Value = string | number | boolean | undefined | readonly Value[] | { readonly [key: string]: Value };
 

@@ -1,9 +1,9 @@
 /** Four cases of `npm run test:edits` in which a release has cut members off, or has not finished. */
 import { join } from "node:path";
 import { afterAll, test } from "vitest";
-import { project } from "../lab/folders.js";
-import { caseNamed } from "./cases.js";
-import { Runner } from "./runner.js";
+import { project } from "../lab/folders.ts";
+import { caseNamed } from "./cases.ts";
+import { Runner } from "./runner.ts";
 
 const runner = new Runner(join(project, "dist", "cli", "main.js"));
 afterAll(() => runner.close());

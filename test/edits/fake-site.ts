@@ -1,16 +1,16 @@
 /** A cluster on fake hosts, and what quorate answers to another cluster file. */
-import { QuorateError, QuorateErrors } from "../../src/base/errors/errors.js";
-import { readSpec, type Reading } from "../../src/cluster-file/load.js";
-import type { Spec } from "../../src/cluster-file/spec.js";
-import { refused, type Plan } from "../../src/engine/plan/plan.js";
-import { withDeferredEdits } from "../../src/jobs/up/applied-file.js";
-import { planOf, survey } from "../../src/jobs/run/survey/survey.js";
-import { attempt, type Attempt, type AttemptOptions } from "../fake/attempt.js";
-import { FakePasswords } from "../fake/fake-passwords.js";
-import { FakeWorld } from "../fake/fake-world.js";
-import { baseFile, type BaseName } from "./bases.js";
-import { usualVersion } from "./cases.js";
-import { changed, type Edit, type File } from "./edit.js";
+import { QuorateError, QuorateErrors } from "../../src/base/errors/errors.ts";
+import { readSpec, type Reading } from "../../src/cluster-file/load.ts";
+import type { Spec } from "../../src/cluster-file/spec.ts";
+import { refused, type Plan } from "../../src/engine/plan/plan.ts";
+import { withDeferredEdits } from "../../src/jobs/up/applied-file.ts";
+import { planOf, survey } from "../../src/jobs/run/survey/survey.ts";
+import { attempt, type Attempt, type AttemptOptions } from "../fake/attempt.ts";
+import { FakePasswords } from "../fake/fake-passwords.ts";
+import { FakeWorld } from "../fake/fake-world.ts";
+import { baseFile, type BaseName } from "./bases.ts";
+import { usualVersion } from "./cases.ts";
+import { changed, type Edit, type File } from "./edit.ts";
 
 export interface Answer {
   readonly isRefused: boolean;

@@ -1,8 +1,8 @@
 /** The fields of the cluster file by its schema, and the reason for each one that no edit changes. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { project } from "../lab/folders.js";
-import type { Edit, Value } from "./edit.js";
+import { project } from "../lab/folders.ts";
+import type { Edit, Value } from "./edit.ts";
 
 interface Schema {
   readonly anyOf?: readonly Schema[];

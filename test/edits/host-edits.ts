@@ -1,6 +1,6 @@
 /** The edits that need hosts, or that nothing on one machine would show. They are made on the fake world. */
 import { basename } from "node:path";
-import { edit, type Edit } from "./edit.js";
+import { edit, type Edit } from "./edit.ts";
 
 const pathsBelow = (root: string): Record<string, string> => ({
   data: `${root}/data`,

@@ -1,7 +1,7 @@
 /** The edits outside of `tls` that members on one machine can take. */
-import { onlySuitesFor, suitesFor, users } from "./bases.js";
-import { crl } from "./certificates.js";
-import { edit, harmless, type Edit } from "./edit.js";
+import { onlySuitesFor, suitesFor, users } from "./bases.ts";
+import { crl } from "./certificates.ts";
+import { edit, harmless, type Edit } from "./edit.ts";
 
 const setting = (id: string, flag: string, value: string | undefined, on: Edit["on"]): Edit =>
   edit(id, { [`etcd.settings.${flag}`]: value }, on);

@@ -3,13 +3,13 @@ import { appendFileSync, mkdirSync, rmSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import { parseArgs } from "node:util";
 import { lifeEtcdLacks, testEtcdLacks } from "../../scripts/test-etcd.mjs";
-import { project } from "../lab/folders.js";
-import { exitWith } from "../lab/generator.js";
-import { buildSubject, copyBuild } from "../repairs/copy-build.js";
-import { releaseNamed, wholeNumber } from "../repairs/options.js";
-import { readResults } from "../repairs/results.js";
-import { caseNamed, drawnCase, singles, usualVersion, type EditCase } from "./cases.js";
-import { Runner, type Result } from "./runner.js";
+import { project } from "../lab/folders.ts";
+import { exitWith } from "../lab/generator.ts";
+import { buildSubject, copyBuild } from "../repairs/copy-build.ts";
+import { releaseNamed, wholeNumber } from "../repairs/options.ts";
+import { readResults } from "../repairs/results.ts";
+import { caseNamed, drawnCase, singles, usualVersion, type EditCase } from "./cases.ts";
+import { Runner, type Result } from "./runner.ts";
 
 const usage = `npm run test:edits -- [--singles] [--cases N] [--from SEED] [--only ID,…] [--failed]
   [--list] [--jobs N] [--release COMMIT] [--results FILE]

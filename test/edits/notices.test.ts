@@ -1,11 +1,11 @@
 /** What quorate says about edits that it does not carry out. */
 import { expect, test } from "vitest";
-import type { Plan } from "../../src/engine/plan/plan.js";
-import { nothingToDo } from "../../src/render/plan-text.js";
-import { baseFile } from "./bases.js";
-import { usualVersion } from "./cases.js";
-import { changed, type Changes } from "./edit.js";
-import { FakeSite, fileOnHosts } from "./fake-site.js";
+import type { Plan } from "../../src/engine/plan/plan.ts";
+import { nothingToDo } from "../../src/render/plan-text.ts";
+import { baseFile } from "./bases.ts";
+import { usualVersion } from "./cases.ts";
+import { changed, type Changes } from "./edit.ts";
+import { FakeSite, fileOnHosts } from "./fake-site.ts";
 
 const file = fileOnHosts("users", []);
 

@@ -1,11 +1,11 @@
 /** Pairs of cluster files on the fake world: no edit is ignored, whatever else the two files have. */
 import { describe, expect, test } from "vitest";
-import { seed } from "../support/matrix.js";
-import { drawnCase, localEdits, singlesOf } from "./cases.js";
-import { overlap, type Edit } from "./edit.js";
-import { FakeSite, fileOnHosts, type Answer } from "./fake-site.js";
-import { isBelow } from "./fields.js";
-import { hostEdits } from "./host-edits.js";
+import { seed } from "../support/matrix.ts";
+import { drawnCase, localEdits, singlesOf } from "./cases.ts";
+import { overlap, type Edit } from "./edit.ts";
+import { FakeSite, fileOnHosts, type Answer } from "./fake-site.ts";
+import { isBelow } from "./fields.ts";
+import { hostEdits } from "./host-edits.ts";
 
 /** The fake CA has no keys, names or CRLs, and reads no files. `npm run test:edits` judges these fields. */
 const onlyReal = ["algorithm", "ca", "peer-ca", "peer-name", "certificates", "client", "revocation", "sans"].map(

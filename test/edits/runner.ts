@@ -8,11 +8,11 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { serialize } from "node:v8";
-import { binaries, Cores, inNamespaces, namespaces } from "../truth/isolation.js";
-import type { EditCase } from "./cases.js";
-import { makeCertificates } from "./certificates.js";
-import type { Verdict } from "./trial.js";
-import type { Order } from "./worker.js";
+import { binaries, Cores, inNamespaces, namespaces } from "../truth/isolation.ts";
+import type { EditCase } from "./cases.ts";
+import { makeCertificates } from "./certificates.ts";
+import type { Verdict } from "./trial.ts";
+import type { Order } from "./worker.ts";
 
 const run = promisify(execFile);
 

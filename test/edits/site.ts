@@ -1,8 +1,8 @@
 /** A local cluster whose file is edited, and the way in which a client reaches it under each file. */
 import { writeFileSync } from "node:fs";
-import type { Ended } from "../cli/quorate.js";
-import { Site } from "../truth/site.js";
-import type { File, FileMember } from "./edit.js";
+import type { Ended } from "../cli/quorate.ts";
+import { Site } from "../truth/site.ts";
+import type { File, FileMember } from "./edit.ts";
 
 export const numberOf = ({ name }: FileMember): number => Number(name.slice(1));
 

@@ -1,7 +1,7 @@
 /** Edits under `tls`. An end is demanded where the manual promises it, or where etcd could not work. */
-import { ofOtherCa } from "./bases.js";
-import { pair, pairs, pkiFile } from "./certificates.js";
-import { edit, harmless, quiet, type Edit } from "./edit.js";
+import { ofOtherCa } from "./bases.ts";
+import { pair, pairs, pkiFile } from "./certificates.ts";
+import { edit, harmless, quiet, type Edit } from "./edit.ts";
 
 const ofOperator = "only quorate and etcdctl present this certificate, and they read it at each run";
 

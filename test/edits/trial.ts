@@ -1,13 +1,13 @@
 /** One case on real members: the edit, `up` beside a writer, and the judgement before and after a restart of all. */
 import { mkdirSync } from "node:fs";
-import { etcdFolder } from "../support/etcd-binaries.js";
-import { baseFile } from "./bases.js";
-import type { EditCase } from "./cases.js";
-import { claimOf, type Claim } from "./claim.js";
-import { changed, type File } from "./edit.js";
-import { checkEffects, checkPeers, checkReads, stateOf } from "./judge.js";
-import { numberOf, type EditSite } from "./site.js";
-import { startWriter } from "./writer.js";
+import { etcdFolder } from "../support/etcd-binaries.ts";
+import { baseFile } from "./bases.ts";
+import type { EditCase } from "./cases.ts";
+import { claimOf, type Claim } from "./claim.ts";
+import { changed, type File } from "./edit.ts";
+import { checkEffects, checkPeers, checkReads, stateOf } from "./judge.ts";
+import { numberOf, type EditSite } from "./site.ts";
+import { startWriter } from "./writer.ts";
 
 export interface Verdict {
   /** An error is the harness's. */

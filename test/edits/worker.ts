@@ -1,8 +1,8 @@
 /** The process of one case, or of one preparation. It prints its verdict as JSON, and the members end with it. */
-import type { EditCase } from "./cases.js";
+import type { EditCase } from "./cases.ts";
 import { deserialize } from "node:v8";
-import { EditSite } from "./site.js";
-import { prepare, tryEdit } from "./trial.js";
+import { EditSite } from "./site.ts";
+import { prepare, tryEdit } from "./trial.ts";
 
 export interface Order {
   readonly task: "prepare" | "try";

@@ -1,7 +1,7 @@
 /** A client that writes during a change. It knows the endpoints and credentials of both cluster files. */
 import { setTimeout as sleep } from "node:timers/promises";
-import type { File } from "./edit.js";
-import type { EditSite } from "./site.js";
+import type { File } from "./edit.ts";
+import type { EditSite } from "./site.ts";
 
 export interface Writes {
   readonly acknowledged: readonly string[];

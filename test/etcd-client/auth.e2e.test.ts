@@ -1,9 +1,9 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { etcdErrorName, openClient, prefixEnd, type EtcdClient, type UserCredentials } from "./client.js";
-import { EtcdError } from "../../src/adapters/etcd/cluster.js";
-import { openCluster } from "../../src/adapters/etcd/grpc-cluster.js";
-import { testedVersions } from "../support/etcd-binaries.js";
-import { realEtcd, type RealEtcd } from "../support/real-etcd.js";
+import { etcdErrorName, openClient, prefixEnd, type EtcdClient, type UserCredentials } from "./client.ts";
+import { EtcdError } from "../../src/adapters/etcd/cluster.ts";
+import { openCluster } from "../../src/adapters/etcd/grpc-cluster.ts";
+import { testedVersions } from "../support/etcd-binaries.ts";
+import { realEtcd, type RealEtcd } from "../support/real-etcd.ts";
 
 async function nameOf(promise: Promise<unknown>): Promise<string | undefined> {
   const error: unknown = await promise.catch((reason: unknown) => reason);

@@ -1,5 +1,5 @@
 /** Users, roles and permissions. */
-import { Permission_Type } from "../../src/adapters/etcd/proto/auth.js";
+import { Permission_Type } from "../../src/adapters/etcd/proto/auth.ts";
 import {
   AuthDefinition,
   AuthDisableRequest,
@@ -25,11 +25,11 @@ import {
   type AuthUserGetResponse,
   type AuthUserListResponse,
   type AuthenticateResponse,
-} from "../../src/adapters/etcd/proto/rpc.js";
-import type { CallOptions } from "../../src/adapters/etcd/transport/call.js";
-import { methodOf, type Method } from "../../src/adapters/etcd/transport/method.js";
-import { bytesOf, type Bytes } from "../../src/adapters/etcd/keys/bytes.js";
-import type { Caller } from "../../src/adapters/etcd/transport/caller.js";
+} from "../../src/adapters/etcd/proto/rpc.ts";
+import type { CallOptions } from "../../src/adapters/etcd/transport/call.ts";
+import { methodOf, type Method } from "../../src/adapters/etcd/transport/method.ts";
+import { bytesOf, type Bytes } from "../../src/adapters/etcd/keys/bytes.ts";
+import type { Caller } from "../../src/adapters/etcd/transport/caller.ts";
 
 export type PermissionKind = "read" | "write" | "readwrite";
 

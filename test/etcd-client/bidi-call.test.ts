@@ -1,10 +1,10 @@
 import type { ServerHttp2Stream } from "node:http2";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { Connection } from "../../src/adapters/etcd/transport/connection.js";
-import { textMethod } from "../etcd/transport/text-method.js";
-import { answer, fakeGrpcServer, framed, type FakeGrpcServer } from "../support/fake-grpc-server.js";
-import { until } from "../support/until.js";
-import { BidiCall } from "../../src/adapters/etcd/transport/bidi-call.js";
+import { Connection } from "../../src/adapters/etcd/transport/connection.ts";
+import { textMethod } from "../etcd/transport/text-method.ts";
+import { answer, fakeGrpcServer, framed, type FakeGrpcServer } from "../support/fake-grpc-server.ts";
+import { until } from "../support/until.ts";
+import { BidiCall } from "../../src/adapters/etcd/transport/bidi-call.ts";
 
 let server: FakeGrpcServer;
 let connection: Connection;

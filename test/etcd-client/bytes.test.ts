@@ -1,6 +1,6 @@
 import * as fc from "fast-check";
 import { expect, it } from "vitest";
-import { bytesOf, prefixEnd } from "../../src/adapters/etcd/keys/bytes.js";
+import { bytesOf, prefixEnd } from "../../src/adapters/etcd/keys/bytes.ts";
 
 it("encodes text as UTF-8", () => {
   expect(bytesOf("é")).toEqual(Uint8Array.of(0xc3, 0xa9));

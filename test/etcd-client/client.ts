@@ -1,20 +1,20 @@
 /** A typed client for etcd's complete API at one endpoint. 64-bit numbers are bigint. Calls are not retried. */
-import { authOf, type Auth } from "./auth.js";
-import { Caller, type UserCredentials } from "../../src/adapters/etcd/transport/caller.js";
-import { maintenanceOf, type Maintenance } from "./maintenance.js";
-import { membershipOf, type Membership } from "./membership.js";
-import type { KeyClient, Kv, Lease } from "../../src/adapters/etcd/keys/api.js";
-import { keyClient } from "../../src/adapters/etcd/keys/client.js";
-import { Connection, type ConnectionOptions } from "../../src/adapters/etcd/transport/connection.js";
+import { authOf, type Auth } from "./auth.ts";
+import { Caller, type UserCredentials } from "../../src/adapters/etcd/transport/caller.ts";
+import { maintenanceOf, type Maintenance } from "./maintenance.ts";
+import { membershipOf, type Membership } from "./membership.ts";
+import type { KeyClient, Kv, Lease } from "../../src/adapters/etcd/keys/api.ts";
+import { keyClient } from "../../src/adapters/etcd/keys/client.ts";
+import { Connection, type ConnectionOptions } from "../../src/adapters/etcd/transport/connection.ts";
 
-export { prefixEnd, type Bytes } from "../../src/adapters/etcd/keys/bytes.js";
-export { compare, op, type Comparison } from "../../src/adapters/etcd/keys/txn.js";
-export { CompactedError, type WatchBatch, type WatchOptions } from "../../src/adapters/etcd/keys/api.js";
-export { etcdErrorName, type EtcdErrorName } from "../../src/adapters/etcd/keys/error-names.js";
-export { AlarmType } from "../../src/adapters/etcd/proto/rpc.js";
+export { prefixEnd, type Bytes } from "../../src/adapters/etcd/keys/bytes.ts";
+export { compare, op, type Comparison } from "../../src/adapters/etcd/keys/txn.ts";
+export { CompactedError, type WatchBatch, type WatchOptions } from "../../src/adapters/etcd/keys/api.ts";
+export { etcdErrorName, type EtcdErrorName } from "../../src/adapters/etcd/keys/error-names.ts";
+export { AlarmType } from "../../src/adapters/etcd/proto/rpc.ts";
 export type { Auth, Kv, Lease, Maintenance, Membership, UserCredentials };
-export type { CallOptions } from "../../src/adapters/etcd/transport/call.js";
-export type { TlsMaterial } from "../../src/adapters/etcd/transport/dial.js";
+export type { CallOptions } from "../../src/adapters/etcd/transport/call.ts";
+export type { TlsMaterial } from "../../src/adapters/etcd/transport/dial.ts";
 
 export interface ClientOptions extends ConnectionOptions {
   /** Authenticate with a password. By default, etcd takes the user from the CN of the client certificate. */

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { EtcdError } from "../../src/adapters/etcd/cluster.js";
-import { etcdErrorName } from "../../src/adapters/etcd/keys/error-names.js";
+import { EtcdError } from "../../src/adapters/etcd/cluster.ts";
+import { etcdErrorName } from "../../src/adapters/etcd/keys/error-names.ts";
 
 const status = (code: number, message: string): EtcdError => new EtcdError("status", message, code);
 

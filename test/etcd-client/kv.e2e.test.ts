@@ -1,8 +1,8 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { compare, etcdErrorName, op, openClient, prefixEnd, type EtcdClient } from "./client.js";
-import { EtcdError } from "../../src/adapters/etcd/cluster.js";
-import { testedVersions } from "../support/etcd-binaries.js";
-import { realEtcd, type RealEtcd } from "../support/real-etcd.js";
+import { compare, etcdErrorName, op, openClient, prefixEnd, type EtcdClient } from "./client.ts";
+import { EtcdError } from "../../src/adapters/etcd/cluster.ts";
+import { testedVersions } from "../support/etcd-binaries.ts";
+import { realEtcd, type RealEtcd } from "../support/real-etcd.ts";
 
 const text = (bytes: Uint8Array | undefined): string => Buffer.from(bytes ?? []).toString();
 

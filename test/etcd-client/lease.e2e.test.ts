@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { openClient, type EtcdClient } from "./client.js";
-import { testedVersions } from "../support/etcd-binaries.js";
-import { realEtcd, type RealEtcd } from "../support/real-etcd.js";
+import { openClient, type EtcdClient } from "./client.ts";
+import { testedVersions } from "../support/etcd-binaries.ts";
+import { realEtcd, type RealEtcd } from "../support/real-etcd.ts";
 
 describe.each(testedVersions)("leases of etcd %s", (version) => {
   let etcd: RealEtcd;

@@ -1,7 +1,7 @@
 import { expect, it, onTestFinished } from "vitest";
-import { failureCodes } from "../../src/adapters/etcd/cluster.js";
-import { openCluster } from "../../src/adapters/etcd/grpc-cluster.js";
-import { realEtcd } from "../support/real-etcd.js";
+import { failureCodes } from "../../src/adapters/etcd/cluster.ts";
+import { openCluster } from "../../src/adapters/etcd/grpc-cluster.ts";
+import { realEtcd } from "../support/real-etcd.ts";
 
 const dayMs = 86_400_000;
 

@@ -4,11 +4,11 @@ import { join } from "node:path";
 import { Readable } from "node:stream";
 import { pipeline } from "node:stream/promises";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { AlarmType, etcdErrorName, openClient, type EtcdClient } from "./client.js";
-import { EtcdError } from "../../src/adapters/etcd/cluster.js";
-import { openCluster } from "../../src/adapters/etcd/grpc-cluster.js";
-import { etcdFolder, testedVersions } from "../support/etcd-binaries.js";
-import { realEtcd, type RealEtcd } from "../support/real-etcd.js";
+import { AlarmType, etcdErrorName, openClient, type EtcdClient } from "./client.ts";
+import { EtcdError } from "../../src/adapters/etcd/cluster.ts";
+import { openCluster } from "../../src/adapters/etcd/grpc-cluster.ts";
+import { etcdFolder, testedVersions } from "../support/etcd-binaries.ts";
+import { realEtcd, type RealEtcd } from "../support/real-etcd.ts";
 
 describe.each(testedVersions)("maintenance of etcd %s", (version) => {
   let etcd: RealEtcd;

@@ -16,12 +16,12 @@ import {
   type HashKVResponse,
   type MoveLeaderResponse,
   type StatusResponse,
-} from "../../src/adapters/etcd/proto/rpc.js";
-import type { CallOptions } from "../../src/adapters/etcd/transport/call.js";
-import { snapshotBytes } from "../../src/adapters/etcd/member-changes.js";
-import { checkDigest } from "../../src/adapters/etcd/snapshot-check.js";
-import { methodOf } from "../../src/adapters/etcd/transport/method.js";
-import type { Caller } from "../../src/adapters/etcd/transport/caller.js";
+} from "../../src/adapters/etcd/proto/rpc.ts";
+import type { CallOptions } from "../../src/adapters/etcd/transport/call.ts";
+import { snapshotBytes } from "../../src/adapters/etcd/member-changes.ts";
+import { checkDigest } from "../../src/adapters/etcd/snapshot-check.ts";
+import { methodOf } from "../../src/adapters/etcd/transport/method.ts";
+import type { Caller } from "../../src/adapters/etcd/transport/caller.ts";
 
 export type DowngradeAction = "validate" | "enable" | "cancel";
 

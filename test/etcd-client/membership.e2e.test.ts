@@ -1,9 +1,9 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { etcdErrorName, openClient, type EtcdClient } from "./client.js";
-import { EtcdError } from "../../src/adapters/etcd/cluster.js";
-import { configChange } from "../support/config-change.js";
-import { testedVersions } from "../support/etcd-binaries.js";
-import { realEtcd, type RealEtcd } from "../support/real-etcd.js";
+import { etcdErrorName, openClient, type EtcdClient } from "./client.ts";
+import { EtcdError } from "../../src/adapters/etcd/cluster.ts";
+import { configChange } from "../support/config-change.ts";
+import { testedVersions } from "../support/etcd-binaries.ts";
+import { realEtcd, type RealEtcd } from "../support/real-etcd.ts";
 
 async function nameOf(promise: Promise<unknown>): Promise<string | undefined> {
   const error: unknown = await promise.catch((reason: unknown) => reason);

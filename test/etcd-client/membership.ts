@@ -11,10 +11,10 @@ import {
   type MemberPromoteResponse,
   type MemberRemoveResponse,
   type MemberUpdateResponse,
-} from "../../src/adapters/etcd/proto/rpc.js";
-import type { CallOptions } from "../../src/adapters/etcd/transport/call.js";
-import { methodOf } from "../../src/adapters/etcd/transport/method.js";
-import type { Caller } from "../../src/adapters/etcd/transport/caller.js";
+} from "../../src/adapters/etcd/proto/rpc.ts";
+import type { CallOptions } from "../../src/adapters/etcd/transport/call.ts";
+import { methodOf } from "../../src/adapters/etcd/transport/method.ts";
+import type { Caller } from "../../src/adapters/etcd/transport/caller.ts";
 
 /** Every call rejects with EtcdError; etcdErrorName returns the reason why etcd refused a change. */
 export interface Membership {

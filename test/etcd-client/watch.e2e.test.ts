@@ -1,9 +1,9 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { openClient, prefixEnd, type EtcdClient, type WatchBatch, type WatchOptions } from "./client.js";
-import type { EtcdError } from "../../src/adapters/etcd/cluster.js";
-import { testedVersions } from "../support/etcd-binaries.js";
-import { realEtcd, type RealEtcd } from "../support/real-etcd.js";
-import { until } from "../support/until.js";
+import { openClient, prefixEnd, type EtcdClient, type WatchBatch, type WatchOptions } from "./client.ts";
+import type { EtcdError } from "../../src/adapters/etcd/cluster.ts";
+import { testedVersions } from "../support/etcd-binaries.ts";
+import { realEtcd, type RealEtcd } from "../support/real-etcd.ts";
+import { until } from "../support/until.ts";
 
 const text = (bytes: Uint8Array | undefined): string => Buffer.from(bytes ?? []).toString();
 

@@ -1,9 +1,9 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { openClient } from "../etcd-client/client.js";
-import type { Cluster } from "../../src/adapters/etcd/cluster.js";
-import { openCluster } from "../../src/adapters/etcd/grpc-cluster.js";
-import { realEtcd, type RealEtcd } from "../support/real-etcd.js";
-import { until } from "../support/until.js";
+import { openClient } from "../etcd-client/client.ts";
+import type { Cluster } from "../../src/adapters/etcd/cluster.ts";
+import { openCluster } from "../../src/adapters/etcd/grpc-cluster.ts";
+import { realEtcd, type RealEtcd } from "../support/real-etcd.ts";
+import { until } from "../support/until.ts";
 
 /** An IPv4 address (an IP SAN), an IPv6 address, and a host name (a DNS SAN); with and without TLS. */
 describe.each([

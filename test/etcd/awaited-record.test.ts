@@ -2,8 +2,8 @@ import { appendFile, mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { hasRecord, snapshotRecordAt } from "../../src/adapters/etcd/wal/awaited-record.js";
-import { firstSegment } from "../../src/adapters/etcd/wal/write-log.js";
+import { hasRecord, snapshotRecordAt } from "../../src/adapters/etcd/wal/awaited-record.ts";
+import { firstSegment } from "../../src/adapters/etcd/wal/write-log.ts";
 
 /** A frame's length, and a record of type 5 with a checksum, for a snapshot of term 1 at this index. */
 const recordAt = (index: string) => Buffer.from(`1400000000000084080510d5b3e0a90b1a0508${index}1001`, "hex");

@@ -5,9 +5,9 @@ import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { httpGet } from "../../src/adapters/etcd/transport/http-get.js";
-import { matchesName } from "../../src/base/tls/names.js";
-import { testAuthority } from "../support/test-certificates.js";
+import { httpGet } from "../../src/adapters/etcd/transport/http-get.ts";
+import { matchesName } from "../../src/base/tls/names.ts";
+import { testAuthority } from "../support/test-certificates.ts";
 
 test.each([
   ["*.kv", "KV-0.kv.", true],

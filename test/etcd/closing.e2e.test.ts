@@ -2,7 +2,7 @@
 import { execFile } from "node:child_process";
 import { promisify } from "node:util";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { realEtcd, type RealEtcd } from "../support/real-etcd.js";
+import { realEtcd, type RealEtcd } from "../support/real-etcd.ts";
 
 let etcd: RealEtcd;
 beforeAll(async () => {

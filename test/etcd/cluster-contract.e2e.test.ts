@@ -1,10 +1,10 @@
 import { afterAll, beforeAll, describe } from "vitest";
-import { openCluster } from "../../src/adapters/etcd/grpc-cluster.js";
-import { testedVersions } from "../support/etcd-binaries.js";
-import { freePorts } from "../support/free-ports.js";
-import { realEtcd, type RealEtcd } from "../support/real-etcd.js";
-import { until } from "../support/until.js";
-import { clusterContract } from "./cluster-contract.js";
+import { openCluster } from "../../src/adapters/etcd/grpc-cluster.ts";
+import { testedVersions } from "../support/etcd-binaries.ts";
+import { freePorts } from "../support/free-ports.ts";
+import { realEtcd, type RealEtcd } from "../support/real-etcd.ts";
+import { until } from "../support/until.ts";
+import { clusterContract } from "./cluster-contract.ts";
 
 for (const version of testedVersions) {
   describe(`real etcd ${version}`, () => {

@@ -1,6 +1,6 @@
 /** The contract for every implementation of Cluster, real and fake, tested on a running cluster of three members. */
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { EtcdError, type Cluster, type Member } from "../../src/adapters/etcd/cluster.js";
+import { EtcdError, type Cluster, type Member } from "../../src/adapters/etcd/cluster.ts";
 
 export interface ClusterUnderTest {
   readonly cluster: Cluster;

@@ -8,10 +8,10 @@ import {
 } from "@grpc/grpc-js";
 import { loadSync } from "@grpc/proto-loader";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { compare, op, openClient, prefixEnd, type EtcdClient } from "../etcd-client/client.js";
-import { EtcdError } from "../../src/adapters/etcd/cluster.js";
-import { testedVersions } from "../support/etcd-binaries.js";
-import { realEtcd, type RealEtcd } from "../support/real-etcd.js";
+import { compare, op, openClient, prefixEnd, type EtcdClient } from "../etcd-client/client.ts";
+import { EtcdError } from "../../src/adapters/etcd/cluster.ts";
+import { testedVersions } from "../support/etcd-binaries.ts";
+import { realEtcd, type RealEtcd } from "../support/real-etcd.ts";
 
 type Ask = (request: object, done: (error: ServiceError | null, answer: unknown) => void) => unknown;
 type Service = new (address: string, credentials: ChannelCredentials) => Client;

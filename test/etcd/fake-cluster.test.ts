@@ -1,7 +1,7 @@
-import { attempt } from "../fake/attempt.js";
-import { FakeWorld } from "../fake/fake-world.js";
-import { sampleSpec } from "../fake/sample-spec.js";
-import { clusterContract } from "./cluster-contract.js";
+import { attempt } from "../fake/attempt.ts";
+import { FakeWorld } from "../fake/fake-world.ts";
+import { sampleSpec } from "../fake/sample-spec.ts";
+import { clusterContract } from "./cluster-contract.ts";
 
 clusterContract("the fake cluster", async () => {
   const spec = sampleSpec({ members: 3 });

@@ -1,11 +1,11 @@
 /** The health check on real clusters: that it writes nothing, and the effect of alarms and a lost quorum. */
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { AlarmType, openClient, type EtcdClient } from "../etcd-client/client.js";
-import { openCluster } from "../../src/adapters/etcd/grpc-cluster.js";
-import { proveHealth, type Health } from "../../src/engine/observe/health.js";
-import { onVersion } from "../support/matrix.js";
-import { realEtcd, type RealEtcd } from "../support/real-etcd.js";
-import { until } from "../support/until.js";
+import { AlarmType, openClient, type EtcdClient } from "../etcd-client/client.ts";
+import { openCluster } from "../../src/adapters/etcd/grpc-cluster.ts";
+import { proveHealth, type Health } from "../../src/engine/observe/health.ts";
+import { onVersion } from "../support/matrix.ts";
+import { realEtcd, type RealEtcd } from "../support/real-etcd.ts";
+import { until } from "../support/until.ts";
 
 describe.each(onVersion("3.6.16"))("three members of etcd %s", (version) => {
   let etcd: RealEtcd;

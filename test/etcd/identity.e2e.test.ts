@@ -1,11 +1,11 @@
 import { openSync, readSync, closeSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
-import { openCluster } from "../../src/adapters/etcd/grpc-cluster.js";
-import { clusterIdOf, memberIdOf } from "../../src/adapters/etcd/identity.js";
-import { readWalIdentity } from "../../src/adapters/etcd/wal-identity.js";
-import { testedVersions } from "../support/etcd-binaries.js";
-import { realEtcd } from "../support/real-etcd.js";
+import { openCluster } from "../../src/adapters/etcd/grpc-cluster.ts";
+import { clusterIdOf, memberIdOf } from "../../src/adapters/etcd/identity.ts";
+import { readWalIdentity } from "../../src/adapters/etcd/wal-identity.ts";
+import { testedVersions } from "../support/etcd-binaries.ts";
+import { realEtcd } from "../support/real-etcd.ts";
 
 function headOfWal(dataDir: string): Uint8Array {
   const folder = join(dataDir, "member", "wal");

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { clusterIdOf, memberIdOf } from "../../src/adapters/etcd/identity.js";
-import { readWalIdentity } from "../../src/adapters/etcd/wal-identity.js";
+import { clusterIdOf, memberIdOf } from "../../src/adapters/etcd/identity.ts";
+import { readWalIdentity } from "../../src/adapters/etcd/wal-identity.ts";
 
 /** The first bytes of WAL segments that these versions wrote, and the IDs from their API. */
 const walHeads = [

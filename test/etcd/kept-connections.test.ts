@@ -3,7 +3,7 @@ import { createServer, type IncomingMessage, type ServerResponse } from "node:ht
 import type { AddressInfo, Socket } from "node:net";
 import { gzipSync } from "node:zlib";
 import { expect, it, onTestFinished } from "vitest";
-import { openCluster } from "../../src/adapters/etcd/grpc-cluster.js";
+import { openCluster } from "../../src/adapters/etcd/grpc-cluster.ts";
 
 const metrics = 'etcd_network_active_peers{Local="a",Remote="b"} 1\n';
 const links = [{ from: "a", to: "b", active: true, disconnects: 0 }];

@@ -1,12 +1,12 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { etcdErrorName, openClient, type EtcdClient } from "../etcd-client/client.js";
-import { EtcdError, type Cluster } from "../../src/adapters/etcd/cluster.js";
-import { openCluster } from "../../src/adapters/etcd/grpc-cluster.js";
-import { configChange } from "../support/config-change.js";
-import { realEtcd, type RealEtcd } from "../support/real-etcd.js";
-import type { RealMember } from "../support/real-member.js";
-import { until } from "../support/until.js";
-import { onVersion } from "../support/matrix.js";
+import { etcdErrorName, openClient, type EtcdClient } from "../etcd-client/client.ts";
+import { EtcdError, type Cluster } from "../../src/adapters/etcd/cluster.ts";
+import { openCluster } from "../../src/adapters/etcd/grpc-cluster.ts";
+import { configChange } from "../support/config-change.ts";
+import { realEtcd, type RealEtcd } from "../support/real-etcd.ts";
+import type { RealMember } from "../support/real-member.ts";
+import { until } from "../support/until.ts";
+import { onVersion } from "../support/matrix.ts";
 
 describe.each(onVersion("3.4.23"))("a learner of etcd %s", (version) => {
   let etcd: RealEtcd;

@@ -1,10 +1,10 @@
 import * as fc from "fast-check";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
-import { alarmsIn, memberState, statusIn } from "../../src/adapters/etcd/member-state.js";
-import { AlarmResponse, AlarmType, StatusResponse } from "../../src/adapters/etcd/proto/rpc.js";
-import { Caller } from "../../src/adapters/etcd/transport/caller.js";
-import { Connection } from "../../src/adapters/etcd/transport/connection.js";
-import { answer, fakeGrpcServer, type FakeGrpcServer } from "../support/fake-grpc-server.js";
+import { alarmsIn, memberState, statusIn } from "../../src/adapters/etcd/member-state.ts";
+import { AlarmResponse, AlarmType, StatusResponse } from "../../src/adapters/etcd/proto/rpc.ts";
+import { Caller } from "../../src/adapters/etcd/transport/caller.ts";
+import { Connection } from "../../src/adapters/etcd/transport/connection.ts";
+import { answer, fakeGrpcServer, type FakeGrpcServer } from "../support/fake-grpc-server.ts";
 
 const clock = { milliseconds: 0 };
 

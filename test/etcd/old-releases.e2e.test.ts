@@ -2,11 +2,11 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { completeStatus } from "../../src/adapters/etcd/cluster.js";
-import { health } from "../../src/jobs/connect/ask-health.js";
-import { bytesIn, enableAuth, loggedIn, must, userOf, verdictOf } from "../connection/logged-in.js";
-import { needOldEtcd } from "../support/old-etcd.js";
-import { realEtcd, type RealEtcd } from "../support/real-etcd.js";
+import { completeStatus } from "../../src/adapters/etcd/cluster.ts";
+import { health } from "../../src/jobs/connect/ask-health.ts";
+import { bytesIn, enableAuth, loggedIn, must, userOf, verdictOf } from "../connection/logged-in.ts";
+import { needOldEtcd } from "../support/old-etcd.ts";
+import { realEtcd, type RealEtcd } from "../support/real-etcd.ts";
 
 const deadline = 20_000;
 const quota = 1_048_576n;

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { linksIn } from "../../src/adapters/etcd/peer-links.js";
+import { linksIn } from "../../src/adapters/etcd/peer-links.ts";
 
 it("reads the peer connections of a member, and how often each was lost, from its metrics", () => {
   const metrics = [

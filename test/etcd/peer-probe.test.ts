@@ -1,8 +1,8 @@
 import { createServer, type Server } from "node:http";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { openPeerProbe, type PeerProbe } from "../../src/adapters/etcd/peer-probe.js";
-import { freePorts } from "../support/free-ports.js";
-import { tcpProxy, type TcpProxy } from "../support/tcp-proxy.js";
+import { openPeerProbe, type PeerProbe } from "../../src/adapters/etcd/peer-probe.ts";
+import { freePorts } from "../support/free-ports.ts";
+import { tcpProxy, type TcpProxy } from "../support/tcp-proxy.ts";
 
 let server: Server;
 let proxy: TcpProxy;

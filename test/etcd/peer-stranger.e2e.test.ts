@@ -1,10 +1,10 @@
 /** The check of a peer port by a machine whose certificate that port is meant to refuse. */
 import { describe, expect, onTestFinished, test } from "vitest";
-import { openPeerProbe } from "../../src/adapters/etcd/peer-probe.js";
-import { testFolder } from "../pki/test-folder.js";
-import { onVersion } from "../support/matrix.js";
-import { realEtcd } from "../support/real-etcd.js";
-import { testAuthority } from "../support/test-certificates.js";
+import { openPeerProbe } from "../../src/adapters/etcd/peer-probe.ts";
+import { testFolder } from "../pki/test-folder.ts";
+import { onVersion } from "../support/matrix.ts";
+import { realEtcd } from "../support/real-etcd.ts";
+import { testAuthority } from "../support/test-certificates.ts";
 
 const deadline = 5_000;
 const cells = [

@@ -1,13 +1,13 @@
 /** The proof that a voter applies a proposal, on every minor version, with authentication and under NOSPACE. */
 import { expect, onTestFinished, test } from "vitest";
-import type { Cluster } from "../../src/adapters/etcd/cluster.js";
-import { openCluster } from "../../src/adapters/etcd/grpc-cluster.js";
-import { Secret } from "../../src/base/errors/secret.js";
-import type { Observation } from "../../src/engine/observe/observation.js";
-import { observeEndpoint } from "../../src/engine/observe/observe.js";
-import { withStalled } from "../../src/engine/observe/proposals.js";
-import { sampleSpec } from "../fake/sample-spec.js";
-import { HandCluster } from "../upgrade-check/by-hand.js";
+import type { Cluster } from "../../src/adapters/etcd/cluster.ts";
+import { openCluster } from "../../src/adapters/etcd/grpc-cluster.ts";
+import { Secret } from "../../src/base/errors/secret.ts";
+import type { Observation } from "../../src/engine/observe/observation.ts";
+import { observeEndpoint } from "../../src/engine/observe/observe.ts";
+import { withStalled } from "../../src/engine/observe/proposals.ts";
+import { sampleSpec } from "../fake/sample-spec.ts";
+import { HandCluster } from "../upgrade-check/by-hand.ts";
 
 test.each(["3.4.23", "3.5.30", "3.5.35", "3.6.16", "3.7.3"])(
   "etcd %s applies a proposal of root and of a user without rights, also when it is full, and no key changes",

@@ -1,7 +1,7 @@
 /** The quota of a member whose status lacks it. */
 import { expect, it } from "vitest";
-import { EtcdError, type Cluster } from "../../src/adapters/etcd/cluster.js";
-import { withReportedQuota } from "../../src/adapters/etcd/reported-quota.js";
+import { EtcdError, type Cluster } from "../../src/adapters/etcd/cluster.ts";
+import { withReportedQuota } from "../../src/adapters/etcd/reported-quota.ts";
 
 interface Members {
   now: number;

@@ -1,9 +1,9 @@
 import { afterEach, expect, it, vi } from "vitest";
-import { memberChanges } from "../../src/adapters/etcd/member-changes.js";
-import { SnapshotResponse } from "../../src/adapters/etcd/proto/rpc.js";
-import { Caller } from "../../src/adapters/etcd/transport/caller.js";
-import { Connection } from "../../src/adapters/etcd/transport/connection.js";
-import { fakeGrpcServer, framed } from "../support/fake-grpc-server.js";
+import { memberChanges } from "../../src/adapters/etcd/member-changes.ts";
+import { SnapshotResponse } from "../../src/adapters/etcd/proto/rpc.ts";
+import { Caller } from "../../src/adapters/etcd/transport/caller.ts";
+import { Connection } from "../../src/adapters/etcd/transport/connection.ts";
+import { fakeGrpcServer, framed } from "../support/fake-grpc-server.ts";
 
 afterEach(() => void vi.useRealTimers());
 

@@ -6,15 +6,15 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
 import { afterAll, beforeAll, expect, it, onTestFinished } from "vitest";
-import type { Cluster } from "../../src/adapters/etcd/cluster.js";
-import { openCluster, type ClusterOptions } from "../../src/adapters/etcd/grpc-cluster.js";
-import { Connection } from "../../src/adapters/etcd/transport/connection.js";
-import type { TlsMaterial } from "../../src/adapters/etcd/transport/dial.js";
-import { unary } from "../../src/adapters/etcd/transport/request.js";
-import { Secret } from "../../src/adapters/pki/secret.js";
-import { framed } from "../support/fake-grpc-server.js";
-import { testAuthority } from "../support/test-certificates.js";
-import { textMethod } from "./transport/text-method.js";
+import type { Cluster } from "../../src/adapters/etcd/cluster.ts";
+import { openCluster, type ClusterOptions } from "../../src/adapters/etcd/grpc-cluster.ts";
+import { Connection } from "../../src/adapters/etcd/transport/connection.ts";
+import type { TlsMaterial } from "../../src/adapters/etcd/transport/dial.ts";
+import { unary } from "../../src/adapters/etcd/transport/request.ts";
+import { Secret } from "../../src/adapters/pki/secret.ts";
+import { framed } from "../support/fake-grpc-server.ts";
+import { testAuthority } from "../support/test-certificates.ts";
+import { textMethod } from "./transport/text-method.ts";
 
 /** Milliseconds. Long enough for an answer on a busy machine. */
 const deadline = 3_000;

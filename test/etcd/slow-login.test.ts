@@ -4,9 +4,9 @@ import { createServer } from "node:http2";
 import type { AddressInfo } from "node:net";
 import { setTimeout as pause } from "node:timers/promises";
 import { expect, it, onTestFinished } from "vitest";
-import { openCluster } from "../../src/adapters/etcd/grpc-cluster.js";
-import { Secret } from "../../src/adapters/pki/secret.js";
-import { framed } from "../support/fake-grpc-server.js";
+import { openCluster } from "../../src/adapters/etcd/grpc-cluster.ts";
+import { Secret } from "../../src/adapters/pki/secret.ts";
+import { framed } from "../support/fake-grpc-server.ts";
 
 const deadline = 4_000;
 

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import type { Cluster, Member } from "../../src/adapters/etcd/cluster.js";
-import { withOrWithoutTls } from "../../src/adapters/etcd/with-or-without-tls.js";
+import type { Cluster, Member } from "../../src/adapters/etcd/cluster.ts";
+import { withOrWithoutTls } from "../../src/adapters/etcd/with-or-without-tls.ts";
 
 const refused = (): Promise<never> => Promise.reject(new Error("no TLS here"));
 

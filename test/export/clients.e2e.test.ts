@@ -4,10 +4,10 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, statSync,
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { parse, stringify } from "yaml";
-import type { QuorateError } from "../../src/index.js";
-import { said } from "../cli/quorate.js";
-import { clients, needClients } from "../recovery/real-clients.js";
-import { HandedCluster, run, variablesIn } from "./handed-cluster.js";
+import type { QuorateError } from "../../src/index.ts";
+import { said } from "../cli/quorate.ts";
+import { clients, needClients } from "../recovery/real-clients.ts";
+import { HandedCluster, run, variablesIn } from "./handed-cluster.ts";
 
 needClients();
 const timeoutMs = 240_000;

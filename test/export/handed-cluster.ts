@@ -5,13 +5,13 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { parseEnv } from "node:util";
 import { expect } from "vitest";
-import { open, type ClientExport, type Cluster, type ExportedClient } from "../../src/index.js";
-import { LocalOperator, said, type Ended } from "../cli/quorate.js";
-import { clients, launchApiServer } from "../recovery/real-clients.js";
-import { etcdFolder } from "../support/etcd-binaries.js";
-import { freePorts } from "../support/free-ports.js";
-import { until } from "../support/until.js";
-import { acceptingWeakRoles } from "../support/weak-roles.js";
+import { open, type ClientExport, type Cluster, type ExportedClient } from "../../src/index.ts";
+import { LocalOperator, said, type Ended } from "../cli/quorate.ts";
+import { clients, launchApiServer } from "../recovery/real-clients.ts";
+import { etcdFolder } from "../support/etcd-binaries.ts";
+import { freePorts } from "../support/free-ports.ts";
+import { until } from "../support/until.ts";
+import { acceptingWeakRoles } from "../support/weak-roles.ts";
 
 const version = "3.5.30";
 

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
-import { memberSide } from "../../src/base/tls/side.js";
-import type { AuthFacts } from "../../src/engine/observe/facts.js";
-import type { ClientAccess } from "../../src/engine/plan/clients/access.js";
-import { judgeClient, type Client } from "../../src/engine/plan/clients/judge-client.js";
+import { memberSide } from "../../src/base/tls/side.ts";
+import type { AuthFacts } from "../../src/engine/observe/facts.ts";
+import type { ClientAccess } from "../../src/engine/plan/clients/access.ts";
+import { judgeClient, type Client } from "../../src/engine/plan/clients/judge-client.ts";
 
 const urls = (...ports: number[]): string[] => ports.map((port) => `https://10.0.0.1:${port}`);
 const at = (...ports: number[]): Partial<ClientAccess> => ({ endpoints: urls(...ports), desired: urls(...ports) });

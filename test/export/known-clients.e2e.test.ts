@@ -1,9 +1,9 @@
 /** Edits that cut an exported client off. etcdctl judges with the exported files. The tests build on each other. */
 import { appendFileSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import type { Problem } from "../../src/engine/plan/plan.js";
-import { freePorts } from "../support/free-ports.js";
-import { HandedCluster } from "./handed-cluster.js";
+import type { Problem } from "../../src/engine/plan/plan.ts";
+import { freePorts } from "../support/free-ports.ts";
+import { HandedCluster } from "./handed-cluster.ts";
 
 const cluster = new HandedCluster();
 const file: string = cluster.at("cluster.yaml");

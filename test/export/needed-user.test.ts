@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
-import { kindOf } from "../../src/jobs/export/clients/client-request.js";
-import { missingLines } from "../../src/cluster-file/needed-user.js";
+import { kindOf } from "../../src/jobs/export/clients/client-request.ts";
+import { missingLines } from "../../src/cluster-file/needed-user.ts";
 
 const flannel = { name: "flannel", role: "flannel", prefix: "/net/", needsPassword: false };
 const withGrants = (...grants: string[]) => ({

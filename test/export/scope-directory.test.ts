@@ -2,16 +2,16 @@
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join, relative } from "node:path";
 import { beforeEach, expect, test } from "vitest";
-import type { ExportRecord } from "../../src/adapters/records/ledger.js";
-import { openLedger } from "../../src/adapters/records/folder-ledger.js";
-import { openPasswords } from "../../src/adapters/pki/user-passwords.js";
-import { settingsFileText } from "../../src/cluster-file/clients/every-kind.js";
-import { parseSpec } from "../../src/cluster-file/load.js";
-import type { Spec } from "../../src/cluster-file/spec.js";
-import type { ClientExport } from "../../src/jobs/export/clients/client-request.js";
-import { exportDirectory } from "../../src/jobs/export/clients/export-directory.js";
-import { knownClients } from "../../src/jobs/run/survey/known-clients.js";
-import { testFolder } from "../pki/test-folder.js";
+import type { ExportRecord } from "../../src/adapters/records/ledger.ts";
+import { openLedger } from "../../src/adapters/records/folder-ledger.ts";
+import { openPasswords } from "../../src/adapters/pki/user-passwords.ts";
+import { settingsFileText } from "../../src/cluster-file/clients/every-kind.ts";
+import { parseSpec } from "../../src/cluster-file/load.ts";
+import type { Spec } from "../../src/cluster-file/spec.ts";
+import type { ClientExport } from "../../src/jobs/export/clients/client-request.ts";
+import { exportDirectory } from "../../src/jobs/export/clients/export-directory.ts";
+import { knownClients } from "../../src/jobs/run/survey/known-clients.ts";
+import { testFolder } from "../pki/test-folder.ts";
 
 let cwd: string;
 let spec: Spec;

@@ -1,14 +1,14 @@
 import { execFileSync } from "node:child_process";
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
-import { etcdctlEnvironment } from "../../src/jobs/export/formats/etcdctl-environment.js";
-import { exportLine } from "../../src/jobs/export/formats/shell-words.js";
-import { tutorialEnvironment } from "../../src/jobs/export/formats/tutorial-environment.js";
-import { draftFrom } from "../../src/cluster-file/init.js";
-import { parseSpec } from "../../src/cluster-file/load.js";
-import { writeSpec } from "../../src/cluster-file/write.js";
-import { anyDraft, machine } from "../cluster-file/arbitraries.js";
-import { read } from "../cluster-file/reading.js";
+import { etcdctlEnvironment } from "../../src/jobs/export/formats/etcdctl-environment.ts";
+import { exportLine } from "../../src/jobs/export/formats/shell-words.ts";
+import { tutorialEnvironment } from "../../src/jobs/export/formats/tutorial-environment.ts";
+import { draftFrom } from "../../src/cluster-file/init.ts";
+import { parseSpec } from "../../src/cluster-file/load.ts";
+import { writeSpec } from "../../src/cluster-file/write.ts";
+import { anyDraft, machine } from "../cluster-file/arbitraries.ts";
+import { read } from "../cluster-file/reading.ts";
 
 const tutorial = `name: k8s-etcd
 members:

@@ -1,20 +1,20 @@
 /** One run of quorate in a fake world: survey, plan, and apply the plan unless it is empty or refused. */
-import { applyPlan, type ApplyPlanOptions } from "../../src/jobs/run/apply-plan.js";
-import type { Report } from "../../src/engine/apply/apply.js";
-import type { RunEvent } from "../../src/engine/apply/events.js";
-import { deviationsFrom } from "../../src/engine/conformance/judge.js";
-import { unexpectedMembersIn } from "../../src/engine/conformance/unexpected-members.js";
-import { QuorateError } from "../../src/base/errors/errors.js";
-import type { Facts } from "../../src/engine/observe/facts.js";
-import { factsOf } from "../../src/engine/observe/facts-of.js";
-import { observe } from "../../src/engine/observe/observe.js";
-import { isEmpty, refused, type Goal, type Plan } from "../../src/engine/plan/plan.js";
-import type { Spec } from "../../src/cluster-file/spec.js";
-import { expectationOf, planOf, survey, type PlanOptions, type Survey } from "../../src/jobs/run/survey/survey.js";
-import type { FakeOperator, FakeSession, FakeWorld } from "./fake-world.js";
-import { Killed } from "./killed.js";
-import { atEachBoundary } from "../support/step-boundaries.js";
-import { allowancesOf } from "../../src/engine/plan/allowances.js";
+import { applyPlan, type ApplyPlanOptions } from "../../src/jobs/run/apply-plan.ts";
+import type { Report } from "../../src/engine/apply/apply.ts";
+import type { RunEvent } from "../../src/engine/apply/events.ts";
+import { deviationsFrom } from "../../src/engine/conformance/judge.ts";
+import { unexpectedMembersIn } from "../../src/engine/conformance/unexpected-members.ts";
+import { QuorateError } from "../../src/base/errors/errors.ts";
+import type { Facts } from "../../src/engine/observe/facts.ts";
+import { factsOf } from "../../src/engine/observe/facts-of.ts";
+import { observe } from "../../src/engine/observe/observe.ts";
+import { isEmpty, refused, type Goal, type Plan } from "../../src/engine/plan/plan.ts";
+import type { Spec } from "../../src/cluster-file/spec.ts";
+import { expectationOf, planOf, survey, type PlanOptions, type Survey } from "../../src/jobs/run/survey/survey.ts";
+import type { FakeOperator, FakeSession, FakeWorld } from "./fake-world.ts";
+import { Killed } from "./killed.ts";
+import { atEachBoundary } from "../support/step-boundaries.ts";
+import { allowancesOf } from "../../src/engine/plan/allowances.ts";
 
 export interface AttemptOptions {
   readonly goal?: Goal;

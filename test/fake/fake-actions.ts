@@ -1,18 +1,18 @@
 /** Performs each HostAction on a fake machine, and fails in the same cases as the real command. */
 import { posix } from "node:path";
-import { QuorateError } from "../../src/base/errors/errors.js";
-import type { HostAction } from "../../src/adapters/host/host.js";
-import { sha256Of } from "../../src/base/files/digest.js";
-import { faultActions } from "./fake-faults.js";
-import type { FakeFiles } from "./fake-files.js";
-import { placeOf, readIdentity } from "./fake-identity.js";
-import { kubeadmActions, clientActions } from "./fake-kubeadm.js";
-import { certificateActions } from "./fake-certificates.js";
-import type { FakeMachine } from "./fake-machine.js";
-import { moveActions } from "./fake-moves.js";
-import { exchangeData, returnData } from "./fake-restore.js";
-import { Killed } from "./killed.js";
-import { etcdFilesOn, receiveFile } from "./kubeadm/etcd-files.js";
+import { QuorateError } from "../../src/base/errors/errors.ts";
+import type { HostAction } from "../../src/adapters/host/host.ts";
+import { sha256Of } from "../../src/base/files/digest.ts";
+import { faultActions } from "./fake-faults.ts";
+import type { FakeFiles } from "./fake-files.ts";
+import { placeOf, readIdentity } from "./fake-identity.ts";
+import { kubeadmActions, clientActions } from "./fake-kubeadm.ts";
+import { certificateActions } from "./fake-certificates.ts";
+import type { FakeMachine } from "./fake-machine.ts";
+import { moveActions } from "./fake-moves.ts";
+import { exchangeData, returnData } from "./fake-restore.ts";
+import { Killed } from "./killed.ts";
+import { etcdFilesOn, receiveFile } from "./kubeadm/etcd-files.ts";
 
 /** @returns bytes sent @throws QuorateError E_HOST_COMMAND, E_HOST_DIGEST or E_HOST_IN_THE_WAY */
 export async function perform(machine: FakeMachine, action: HostAction): Promise<number> {

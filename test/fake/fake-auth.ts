@@ -1,7 +1,7 @@
 /** Users and roles of a fake cluster, with the errors of etcd (server/auth/store.go). */
-import { EtcdError, type AuthChange, type MemberAuth } from "../../src/adapters/etcd/cluster.js";
-import type { Grant } from "../../src/cluster-file/grant.js";
-import type { FakeReplica } from "./fake-replica.js";
+import { EtcdError, type AuthChange, type MemberAuth } from "../../src/adapters/etcd/cluster.ts";
+import type { Grant } from "../../src/cluster-file/grant.ts";
+import type { FakeReplica } from "./fake-replica.ts";
 
 export interface FakeAuth {
   enabled: boolean;

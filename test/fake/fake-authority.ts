@@ -9,11 +9,11 @@ import type {
   TrustFile,
   CertificateCheck,
   InstalledSet,
-} from "../../src/adapters/pki/authority.js";
-import { digestOf, sha256Of } from "../../src/base/files/digest.js";
-import type { Spec } from "../../src/cluster-file/spec.js";
-import { describeSets, upcomingSets } from "./fake-leaves.js";
-import type { RevokedCertificate } from "../../src/adapters/pki/revocation-record.js";
+} from "../../src/adapters/pki/authority.ts";
+import { digestOf, sha256Of } from "../../src/base/files/digest.ts";
+import type { Spec } from "../../src/cluster-file/spec.ts";
+import { describeSets, upcomingSets } from "./fake-leaves.ts";
+import type { RevokedCertificate } from "../../src/adapters/pki/revocation-record.ts";
 
 /** Part of every key. Tests check that no output, plan or journal contains it. */
 export const keyCanary = "CANARY-KEY";

@@ -1,4 +1,4 @@
-import type { Clock } from "../../src/base/time/clock.js";
+import type { Clock } from "../../src/base/time/clock.ts";
 
 /** Milliseconds after which a wait counts as endless. */
 const timeoutMs = 24 * 3_600_000;

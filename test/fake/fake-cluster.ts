@@ -1,10 +1,10 @@
 /** The API of etcd on the fake machines, for one run of quorate. */
-import { EtcdError, type Cluster, type Member } from "../../src/adapters/etcd/cluster.js";
-import type { Authority, ClientIdentity } from "../../src/adapters/pki/authority.js";
-import { sha256Of } from "../../src/base/files/digest.js";
-import { casIn, issuerIn } from "./fake-authority.js";
-import { fakeMemberAuth } from "./fake-auth.js";
-import type { FakeEtcd } from "./fake-etcd.js";
+import { EtcdError, type Cluster, type Member } from "../../src/adapters/etcd/cluster.ts";
+import type { Authority, ClientIdentity } from "../../src/adapters/pki/authority.ts";
+import { sha256Of } from "../../src/base/files/digest.ts";
+import { casIn, issuerIn } from "./fake-authority.ts";
+import { fakeMemberAuth } from "./fake-auth.ts";
+import type { FakeEtcd } from "./fake-etcd.ts";
 import {
   addMember,
   changeDowngrade,
@@ -12,9 +12,9 @@ import {
   removeMember,
   updateMember,
   type Asked,
-} from "./fake-member-changes.js";
-import type { FakeProcess } from "./fake-process.js";
-import { isInTouch, storageOf, votersOf, type FakeReplica } from "./fake-replica.js";
+} from "./fake-member-changes.ts";
+import type { FakeProcess } from "./fake-process.ts";
+import { isInTouch, storageOf, votersOf, type FakeReplica } from "./fake-replica.ts";
 
 /** One run of quorate that uses the API. */
 export interface Caller {

@@ -1,5 +1,5 @@
 /** Drop-ins on a fake machine, as far as they replace whole settings of one line. */
-import type { FakeFiles } from "./fake-files.js";
+import type { FakeFiles } from "./fake-files.ts";
 
 export interface FakeDropIn {
   readonly path: string;

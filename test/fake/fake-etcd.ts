@@ -1,8 +1,8 @@
 /** The clusters that are formed by the etcd processes on all fake machines. */
-import { fenceAddress } from "../../src/cluster-file/fence.js";
-import type { ListedMember } from "../../src/adapters/etcd/cluster.js";
-import type { Clock } from "../../src/base/time/clock.js";
-import { placesIn } from "./fake-authority.js";
+import { fenceAddress } from "../../src/cluster-file/fence.ts";
+import type { ListedMember } from "../../src/adapters/etcd/cluster.ts";
+import type { Clock } from "../../src/base/time/clock.ts";
+import { placesIn } from "./fake-authority.ts";
 import {
   placeOf,
   readIdentity,
@@ -10,9 +10,9 @@ import {
   writeIdentity,
   type FakeIdentity,
   type FakeVoter,
-} from "./fake-identity.js";
-import type { FakeMachine } from "./fake-machine.js";
-import { LaunchFailure, type FakeProcess } from "./fake-process.js";
+} from "./fake-identity.ts";
+import type { FakeMachine } from "./fake-machine.ts";
+import { LaunchFailure, type FakeProcess } from "./fake-process.ts";
 import {
   dialAll,
   hasQuorum,
@@ -22,7 +22,7 @@ import {
   versionRefusal,
   connectedVoters,
   type FakeReplica,
-} from "./fake-replica.js";
+} from "./fake-replica.ts";
 
 /** Milliseconds from a process's start to its peer listener, and from a quorum of processes to an elected leader. */
 export const peerDelay = 20;

@@ -1,6 +1,6 @@
 /** The actions of drills on a fake machine. Its timers never fire, and a freeze or a cut leaves no trace. */
-import type { FaultAction, HostAction } from "../../src/adapters/host/host.js";
-import type { FakeMachine } from "./fake-machine.js";
+import type { FaultAction, HostAction } from "../../src/adapters/host/host.ts";
+import type { FakeMachine } from "./fake-machine.ts";
 
 type Actions = {
   readonly [K in FaultAction["do"]]: (machine: FakeMachine, action: FaultAction & { do: K }) => void;

@@ -1,6 +1,6 @@
-import { FakeWorld } from "./fake-world.js";
-import { sampleSpec } from "./sample-spec.js";
-import { hostContract } from "../host/host-contract.js";
+import { FakeWorld } from "./fake-world.ts";
+import { sampleSpec } from "./sample-spec.ts";
+import { hostContract } from "../host/host-contract.ts";
 
 hostContract("the fake host", async () => {
   const spec = sampleSpec({ members: 1 });

@@ -1,7 +1,7 @@
 /** One connection of one run of quorate to a fake machine. */
 import { basename, dirname, join, resolve } from "node:path";
-import { stateRoot } from "../../src/cluster-file/state-root.js";
-import { QuorateError } from "../../src/base/errors/errors.js";
+import { stateRoot } from "../../src/cluster-file/state-root.ts";
+import { QuorateError } from "../../src/base/errors/errors.ts";
 import type {
   Host,
   HostAction,
@@ -10,14 +10,14 @@ import type {
   LockHolder,
   PathStat,
   Reachable,
-} from "../../src/adapters/host/host.js";
-import { sha256Of } from "../../src/base/files/digest.js";
-import type { Clock } from "../../src/base/time/clock.js";
-import { perform } from "./fake-actions.js";
-import { dataFact, dataOwners, openElsewhere } from "./fake-identity.js";
-import type { FakeMachine } from "./fake-machine.js";
-import { contentOf } from "./fake-moves.js";
-import { FakeSupervisor } from "./fake-supervisor.js";
+} from "../../src/adapters/host/host.ts";
+import { sha256Of } from "../../src/base/files/digest.ts";
+import type { Clock } from "../../src/base/time/clock.ts";
+import { perform } from "./fake-actions.ts";
+import { dataFact, dataOwners, openElsewhere } from "./fake-identity.ts";
+import type { FakeMachine } from "./fake-machine.ts";
+import { contentOf } from "./fake-moves.ts";
+import { FakeSupervisor } from "./fake-supervisor.ts";
 
 /** Milliseconds of one round trip. */
 const roundTrip = 1;

@@ -1,8 +1,8 @@
 /** The data of a fake etcd on its disk: a JSON file instead of a write-ahead log. */
 import { posix } from "node:path";
-import type { DataFact, ServiceFact } from "../../src/adapters/host/host.js";
-import type { MemberSpec } from "../../src/cluster-file/spec.js";
-import type { FakeFiles } from "./fake-files.js";
+import type { DataFact, ServiceFact } from "../../src/adapters/host/host.ts";
+import type { MemberSpec } from "../../src/cluster-file/spec.ts";
+import type { FakeFiles } from "./fake-files.ts";
 
 export interface FakeIdentity {
   readonly clusterId: string;

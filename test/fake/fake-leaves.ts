@@ -1,8 +1,8 @@
 /** The fake certificates as values for the rule of new connections, so that every scenario is planned by it. */
-import type { InstalledCertificates, InstalledSet, UpcomingCertificates } from "../../src/adapters/pki/authority.js";
-import { peerNameOf } from "../../src/adapters/pki/names.js";
-import type { LeafCertificate } from "../../src/base/tls/certificate.js";
-import type { Spec } from "../../src/cluster-file/spec.js";
+import type { InstalledCertificates, InstalledSet, UpcomingCertificates } from "../../src/adapters/pki/authority.ts";
+import { peerNameOf } from "../../src/adapters/pki/names.ts";
+import type { LeafCertificate } from "../../src/base/tls/certificate.ts";
+import type { Spec } from "../../src/cluster-file/spec.ts";
 
 /** A fake certificate has only the address of its host. It always has the other names that the file asks for. */
 function leafOf(spec: Spec | undefined, name: string, places: readonly string[]): LeafCertificate {

@@ -1,9 +1,9 @@
-import type { DrillReport } from "../../src/adapters/records/drill-report.js";
-import type { ExportRecord, Formed, Ledger, SavedSnapshot, ClientRecord } from "../../src/adapters/records/ledger.js";
-import type { MemberSpec, ListedMember } from "../../src/cluster-file/spec.js";
-import type { NotesByMember } from "../../src/cluster-file/start-script.js";
-import type { Clock } from "../../src/base/time/clock.js";
-import type { AppliedFile, SeenChanges } from "../../src/adapters/records/applied-file.js";
+import type { DrillReport } from "../../src/adapters/records/drill-report.ts";
+import type { ExportRecord, Formed, Ledger, SavedSnapshot, ClientRecord } from "../../src/adapters/records/ledger.ts";
+import type { MemberSpec, ListedMember } from "../../src/cluster-file/spec.ts";
+import type { NotesByMember } from "../../src/cluster-file/start-script.ts";
+import type { Clock } from "../../src/base/time/clock.ts";
+import type { AppliedFile, SeenChanges } from "../../src/adapters/records/applied-file.ts";
 
 /** An operator's records in memory. They are kept between runs, as files are. */
 export class FakeLedger implements Ledger {

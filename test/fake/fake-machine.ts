@@ -1,14 +1,14 @@
 /** A Linux machine in memory. It is kept between connections. Tests inject faults by setting fields. */
 import { dirname } from "node:path";
-import type { ListedMember } from "../../src/adapters/etcd/cluster.js";
-import type { HostAction, LockHolder, Reachable, StopEffect } from "../../src/adapters/host/host.js";
-import type { MemberSpec, Spec } from "../../src/cluster-file/spec.js";
-import { FakeFiles } from "./fake-files.js";
-import type { FakeIdentity } from "./fake-identity.js";
-import type { FakeProcess } from "./fake-process.js";
-import { FakeSupervisor } from "./fake-supervisor.js";
-import { FakeKubelet } from "./kubeadm/fake-kubelet.js";
-import { QuorateError } from "../../src/base/errors/errors.js";
+import type { ListedMember } from "../../src/adapters/etcd/cluster.ts";
+import type { HostAction, LockHolder, Reachable, StopEffect } from "../../src/adapters/host/host.ts";
+import type { MemberSpec, Spec } from "../../src/cluster-file/spec.ts";
+import { FakeFiles } from "./fake-files.ts";
+import type { FakeIdentity } from "./fake-identity.ts";
+import type { FakeProcess } from "./fake-process.ts";
+import { FakeSupervisor } from "./fake-supervisor.ts";
+import { FakeKubelet } from "./kubeadm/fake-kubelet.ts";
+import { QuorateError } from "../../src/base/errors/errors.ts";
 
 export interface HeldLock {
   readonly holder: LockHolder;

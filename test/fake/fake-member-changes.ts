@@ -1,11 +1,11 @@
 /** Membership changes of a fake cluster, with the errors of etcd (such as mayAddMember in server/etcdserver). */
-import { EtcdError } from "../../src/adapters/etcd/cluster.js";
-import { memberIdOf } from "../../src/adapters/etcd/identity.js";
-import { quorumOf } from "../../src/engine/observe/quorum.js";
-import { compareVersions, lineOf } from "../../src/base/versions/versions.js";
-import type { FakeProcess } from "./fake-process.js";
-import { peerDelay } from "./fake-etcd.js";
-import { hasQuorum, isInTouch, votersOf, type FakeEntry, type FakeReplica } from "./fake-replica.js";
+import { EtcdError } from "../../src/adapters/etcd/cluster.ts";
+import { memberIdOf } from "../../src/adapters/etcd/identity.ts";
+import { quorumOf } from "../../src/engine/observe/quorum.ts";
+import { compareVersions, lineOf } from "../../src/base/versions/versions.ts";
+import type { FakeProcess } from "./fake-process.ts";
+import { peerDelay } from "./fake-etcd.ts";
+import { hasQuorum, isInTouch, votersOf, type FakeEntry, type FakeReplica } from "./fake-replica.ts";
 
 /** Milliseconds for which peers must have been connected. */
 export const healthInterval = 5_000;

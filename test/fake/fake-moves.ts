@@ -1,10 +1,10 @@
 /** The actions by which a member's files move or get another owner, as the scripts do them. */
 import { posix } from "node:path";
-import type { DirectoryContent, HostAction } from "../../src/adapters/host/host.js";
-import { QuorateError } from "../../src/base/errors/errors.js";
-import { sha256Of } from "../../src/base/files/digest.js";
-import type { FakeFiles } from "./fake-files.js";
-import type { FakeMachine } from "./fake-machine.js";
+import type { DirectoryContent, HostAction } from "../../src/adapters/host/host.ts";
+import { QuorateError } from "../../src/base/errors/errors.ts";
+import { sha256Of } from "../../src/base/files/digest.ts";
+import type { FakeFiles } from "./fake-files.ts";
+import type { FakeMachine } from "./fake-machine.ts";
 
 type Kind = "stage-copy" | "publish-copy" | "discard-copy" | "own-data" | "own-sets";
 

@@ -1,5 +1,5 @@
-import type { Hidden, Passwords } from "../../src/adapters/pki/passwords.js";
-import type { UserChanges } from "../../src/adapters/pki/user-changes.js";
+import type { Hidden, Passwords } from "../../src/adapters/pki/passwords.ts";
+import type { UserChanges } from "../../src/adapters/pki/user-changes.ts";
 
 /** The operator's passwords and their records, in memory. They are kept between runs. */
 export class FakePasswords implements Passwords {

@@ -1,9 +1,9 @@
 /** Starts etcd on a fake machine, with the errors of the real one, and determines its member ID. */
 import { dirname } from "node:path";
-import { fenceAddress } from "../../src/cluster-file/fence.js";
-import { clusterIdOf, memberIdOf } from "../../src/adapters/etcd/identity.js";
-import type { FakeFiles } from "./fake-files.js";
-import { readIdentity, writeIdentity, type FakeDataPlace, type FakeIdentity, type FakeVoter } from "./fake-identity.js";
+import { fenceAddress } from "../../src/cluster-file/fence.ts";
+import { clusterIdOf, memberIdOf } from "../../src/adapters/etcd/identity.ts";
+import type { FakeFiles } from "./fake-files.ts";
+import { readIdentity, writeIdentity, type FakeDataPlace, type FakeIdentity, type FakeVoter } from "./fake-identity.ts";
 
 export interface FakeProcess {
   readonly pid: number;

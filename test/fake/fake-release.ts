@@ -1,7 +1,7 @@
 /** Releases whose binaries are short texts. */
-import type { QuorateError } from "../../src/base/errors/errors.js";
-import { sha256Of } from "../../src/base/files/digest.js";
-import type { Release, ReleaseFolder } from "../../src/adapters/release/release.js";
+import type { QuorateError } from "../../src/base/errors/errors.ts";
+import { sha256Of } from "../../src/base/files/digest.ts";
+import type { Release, ReleaseFolder } from "../../src/adapters/release/release.ts";
 
 const contentOf = ({ version, arch }: Pick<ReleaseFolder, "version" | "arch">, name: string): string =>
   `${name} ${version} ${arch}\n`;

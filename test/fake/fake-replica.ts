@@ -1,9 +1,9 @@
 /** The replicated state of a fake cluster. It is kept as long as a machine has data of the cluster. */
-import type { Alarm } from "../../src/adapters/etcd/cluster.js";
-import { quorumOf } from "../../src/engine/observe/quorum.js";
-import { lineOf } from "../../src/base/versions/versions.js";
-import type { FakeIdentity } from "./fake-identity.js";
-import type { FakeProcess } from "./fake-process.js";
+import type { Alarm } from "../../src/adapters/etcd/cluster.ts";
+import { quorumOf } from "../../src/engine/observe/quorum.ts";
+import { lineOf } from "../../src/base/versions/versions.ts";
+import type { FakeIdentity } from "./fake-identity.ts";
+import type { FakeProcess } from "./fake-process.ts";
 
 /** An entry of the member list. */
 export interface FakeEntry {

@@ -1,9 +1,9 @@
 /** The host actions of a restore on a fake machine. */
-import type { Spec } from "../../src/cluster-file/spec.js";
-import type { HostAction } from "../../src/adapters/host/host.js";
-import { plannedClusterId } from "../../src/engine/observe/facts-of.js";
-import type { RestoreRecord } from "../../src/engine/observe/restore-record.js";
-import type { FakeMachine } from "./fake-machine.js";
+import type { Spec } from "../../src/cluster-file/spec.ts";
+import type { HostAction } from "../../src/adapters/host/host.ts";
+import { plannedClusterId } from "../../src/engine/observe/facts-of.ts";
+import type { RestoreRecord } from "../../src/engine/observe/restore-record.ts";
+import type { FakeMachine } from "./fake-machine.ts";
 
 export const sampleRestore = (spec: Spec, token = "restore-1"): RestoreRecord => ({
   ...{ token, number: 1, clusterId: plannedClusterId({ ...spec, token }), replaces: plannedClusterId(spec) },

@@ -1,6 +1,6 @@
 /** What etcd logs about its Raft streams: a reader for each of its own dials, a writer for each dial of a peer. */
-import type { FakeEtcd } from "./fake-etcd.js";
-import type { FakeProcess } from "./fake-process.js";
+import type { FakeEtcd } from "./fake-etcd.ts";
+import type { FakeProcess } from "./fake-process.ts";
 
 const established = (side: "reader" | "writer", peer: FakeProcess): string =>
   JSON.stringify({

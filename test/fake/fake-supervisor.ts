@@ -1,11 +1,11 @@
 /** systemd or quorate's own supervisor, with the features that one unit needs. */
 import { dirname } from "node:path";
-import type { Reachable, ServiceFact } from "../../src/adapters/host/host.js";
-import { Secret } from "../../src/base/errors/secret.js";
-import type { ServiceSpec } from "../../src/cluster-file/spec.js";
-import { commandLineIn, dropInsOf, withDropIns } from "./fake-drop-ins.js";
-import type { FakeFiles } from "./fake-files.js";
-import { launch, LaunchFailure, type FakeProcess, type Join } from "./fake-process.js";
+import type { Reachable, ServiceFact } from "../../src/adapters/host/host.ts";
+import { Secret } from "../../src/base/errors/secret.ts";
+import type { ServiceSpec } from "../../src/cluster-file/spec.ts";
+import { commandLineIn, dropInsOf, withDropIns } from "./fake-drop-ins.ts";
+import type { FakeFiles } from "./fake-files.ts";
+import { launch, LaunchFailure, type FakeProcess, type Join } from "./fake-process.ts";
 
 export interface FakeUnit {
   readonly kind: ServiceSpec["kind"];

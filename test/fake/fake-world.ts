@@ -3,25 +3,25 @@
  * Killing a session releases its locks and stops it at its next call.
  */
 // quorate loads its judges at their first use, and the fake clock would run on while their files are read.
-import "../../src/engine/diagnosis/verdict/causes.js";
-import "../../src/engine/diagnosis/verdict/judge-cluster.js";
-import { invariant } from "../../src/base/errors/errors.js";
-import { withPlaces } from "../../src/cluster-file/former-members.js";
-import { plainListeners } from "../../src/cluster-file/plaintext.js";
-import { everyPlace, type MemberSpec, type Spec } from "../../src/cluster-file/spec.js";
-import { withOrWithoutTls } from "../../src/adapters/etcd/with-or-without-tls.js";
-import type { World } from "../../src/world/world.js";
-import { FakeAuthority } from "./fake-authority.js";
-import { fakeCluster } from "./fake-cluster.js";
-import { FakeClock } from "./fake-clock.js";
-import { FakeEtcd } from "./fake-etcd.js";
-import { streamLogOf } from "./fake-streams.js";
-import { FakeHost } from "./fake-host.js";
-import { FakeLedger } from "./fake-ledger.js";
-import { destinationOf, FakeMachine } from "./fake-machine.js";
-import { FakePasswords } from "./fake-passwords.js";
-import { FakeRelease } from "./fake-release.js";
-import { Killed } from "./killed.js";
+import "../../src/engine/diagnosis/verdict/causes.ts";
+import "../../src/engine/diagnosis/verdict/judge-cluster.ts";
+import { invariant } from "../../src/base/errors/errors.ts";
+import { withPlaces } from "../../src/cluster-file/former-members.ts";
+import { plainListeners } from "../../src/cluster-file/plaintext.ts";
+import { everyPlace, type MemberSpec, type Spec } from "../../src/cluster-file/spec.ts";
+import { withOrWithoutTls } from "../../src/adapters/etcd/with-or-without-tls.ts";
+import type { World } from "../../src/world/world.ts";
+import { FakeAuthority } from "./fake-authority.ts";
+import { fakeCluster } from "./fake-cluster.ts";
+import { FakeClock } from "./fake-clock.ts";
+import { FakeEtcd } from "./fake-etcd.ts";
+import { streamLogOf } from "./fake-streams.ts";
+import { FakeHost } from "./fake-host.ts";
+import { FakeLedger } from "./fake-ledger.ts";
+import { destinationOf, FakeMachine } from "./fake-machine.ts";
+import { FakePasswords } from "./fake-passwords.ts";
+import { FakeRelease } from "./fake-release.ts";
+import { Killed } from "./killed.ts";
 
 export interface FakeOperator {
   readonly ledger: FakeLedger;

@@ -2,18 +2,18 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import type { Member } from "../../src/adapters/etcd/cluster.js";
-import { writeBoltFile } from "../../src/adapters/etcd/database/bolt-writer.js";
-import type { KeyClient } from "../../src/adapters/etcd/keys/api.js";
-import { inWorkFolder } from "../../src/base/files/work-folder.js";
-import type { ScratchEtcd } from "../../src/data/backup/store.js";
-import type { RestoreChoices } from "../../src/jobs/restore/options.js";
-import { restoreSurveyor } from "../../src/jobs/restore/survey-restore.js";
-import type { Survey } from "../../src/jobs/run/survey/survey.js";
-import { withWayBack } from "../../src/jobs/restore/survey-undo.js";
-import { attempt, type Attempt, type AttemptOptions } from "./attempt.js";
-import { FakeWorld, type FakeSession } from "./fake-world.js";
-import { sampleSpec, type SampleSpecOptions } from "./sample-spec.js";
+import type { Member } from "../../src/adapters/etcd/cluster.ts";
+import { writeBoltFile } from "../../src/adapters/etcd/database/bolt-writer.ts";
+import type { KeyClient } from "../../src/adapters/etcd/keys/api.ts";
+import { inWorkFolder } from "../../src/base/files/work-folder.ts";
+import type { ScratchEtcd } from "../../src/data/backup/store.ts";
+import type { RestoreChoices } from "../../src/jobs/restore/options.ts";
+import { restoreSurveyor } from "../../src/jobs/restore/survey-restore.ts";
+import type { Survey } from "../../src/jobs/run/survey/survey.ts";
+import { withWayBack } from "../../src/jobs/restore/survey-undo.ts";
+import { attempt, type Attempt, type AttemptOptions } from "./attempt.ts";
+import { FakeWorld, type FakeSession } from "./fake-world.ts";
+import { sampleSpec, type SampleSpecOptions } from "./sample-spec.ts";
 
 /** Its members answer how many keys they have. */
 export class CountingWorld extends FakeWorld {

@@ -1,5 +1,5 @@
 /** Resolved cluster files that were not read from disk. */
-import type { EtcdSpec, Endpoint, MemberSpec, ServiceSpec, Spec, TlsSpec } from "../../src/cluster-file/spec.js";
+import type { EtcdSpec, Endpoint, MemberSpec, ServiceSpec, Spec, TlsSpec } from "../../src/cluster-file/spec.ts";
 
 export interface SampleSpecOptions {
   readonly name?: string;

@@ -1,11 +1,11 @@
 /** Formats events and facts as lines for golden files. The lines do not depend on the clock. */
-import { problemOf } from "../../src/engine/conformance/problems.js";
-import type { Failure, RunEvent } from "../../src/engine/apply/events.js";
-import type { Facts, MemberFacts } from "../../src/engine/observe/facts.js";
-import { quorum, formatQuorum } from "../../src/engine/observe/quorum.js";
-import { isEmpty, refused, type Plan, type Problem } from "../../src/engine/plan/plan.js";
-import { kindOf } from "../../src/engine/steps/kinds.js";
-import type { Attempt } from "./attempt.js";
+import { problemOf } from "../../src/engine/conformance/problems.ts";
+import type { Failure, RunEvent } from "../../src/engine/apply/events.ts";
+import type { Facts, MemberFacts } from "../../src/engine/observe/facts.ts";
+import { quorum, formatQuorum } from "../../src/engine/observe/quorum.ts";
+import { isEmpty, refused, type Plan, type Problem } from "../../src/engine/plan/plan.ts";
+import { kindOf } from "../../src/engine/steps/kinds.ts";
+import type { Attempt } from "./attempt.ts";
 
 const signs: Readonly<Record<Problem["severity"], string>> = { refuse: "✗", degraded: "!", warn: "·" };
 

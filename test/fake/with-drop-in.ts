@@ -1,5 +1,5 @@
 /** What an operator does with `systemctl edit` on a fake machine. */
-import type { FakeMachine } from "./fake-machine.js";
+import type { FakeMachine } from "./fake-machine.ts";
 
 export const dropInPath = "/etc/systemd/system/etcd.service.d/override.conf";
 

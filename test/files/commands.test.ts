@@ -3,11 +3,11 @@ import { execFileSync } from "node:child_process";
 import { appendFileSync, mkdirSync, readdirSync, truncateSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { openSnapshot } from "../../src/jobs/open-snapshot.js";
-import { quorate, type Said } from "../cli/memory-terminal.js";
-import { demandDescribed } from "../cli/output.js";
-import { testFolder } from "../pki/test-folder.js";
-import { databaseOf, nodesIn, pageBytes, withDigest, type Write } from "./sample-database.js";
+import { openSnapshot } from "../../src/jobs/open-snapshot.ts";
+import { quorate, type Said } from "../cli/memory-terminal.ts";
+import { demandDescribed } from "../cli/output.ts";
+import { testFolder } from "../pki/test-folder.ts";
+import { databaseOf, nodesIn, pageBytes, withDigest, type Write } from "./sample-database.ts";
 
 const filler = Array.from({ length: 40 }, (_, index): Write => [`/fill/${index}`, "f".repeat(2_000)]);
 const db = await databaseOf([["/a", "first"], ["/a", "second"], ...filler]);

@@ -2,10 +2,10 @@
 import { readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { metaIn } from "../../src/adapters/etcd/database/bolt-meta.js";
-import { quorate } from "../cli/memory-terminal.js";
-import { etcdFolder } from "../support/etcd-binaries.js";
-import { realEtcd } from "../support/real-etcd.js";
+import { metaIn } from "../../src/adapters/etcd/database/bolt-meta.ts";
+import { quorate } from "../cli/memory-terminal.ts";
+import { etcdFolder } from "../support/etcd-binaries.ts";
+import { realEtcd } from "../support/real-etcd.ts";
 
 test("is restored with consent", async () => {
   const etcd = await realEtcd({ version: "3.5.30", tls: false });

@@ -4,10 +4,10 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import * as fc from "fast-check";
 import { afterAll, expect, test } from "vitest";
-import { withBoltFile } from "../../src/adapters/etcd/database/bolt-file.js";
-import { DamagedDatabase } from "../../src/adapters/etcd/database/bolt-meta.js";
-import { checkDatabase } from "../../src/adapters/etcd/database/scan-changes.js";
-import { databaseOf, nodesIn, pageBytes, type Write } from "./sample-database.js";
+import { withBoltFile } from "../../src/adapters/etcd/database/bolt-file.ts";
+import { DamagedDatabase } from "../../src/adapters/etcd/database/bolt-meta.ts";
+import { checkDatabase } from "../../src/adapters/etcd/database/scan-changes.ts";
+import { databaseOf, nodesIn, pageBytes, type Write } from "./sample-database.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "quorate-pages-"));
 afterAll(() => rmSync(folder, { recursive: true }));

@@ -2,11 +2,11 @@
 import { renameSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
-import { quorate, type Said } from "../cli/memory-terminal.js";
-import { demandDescribed } from "../cli/output.js";
-import { op, openClient } from "../etcd-client/client.js";
-import { etcdFolder, minorVersions } from "../support/etcd-binaries.js";
-import { realEtcd, type RealEtcd } from "../support/real-etcd.js";
+import { quorate, type Said } from "../cli/memory-terminal.ts";
+import { demandDescribed } from "../cli/output.ts";
+import { op, openClient } from "../etcd-client/client.ts";
+import { etcdFolder, minorVersions } from "../support/etcd-binaries.ts";
+import { realEtcd, type RealEtcd } from "../support/real-etcd.ts";
 
 const quick = ["--heartbeat-interval=50", "--election-timeout=500"];
 

@@ -3,10 +3,10 @@ import { createHash, randomUUID } from "node:crypto";
 import { readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { writeBoltFile, type Pair } from "../../src/adapters/etcd/database/bolt-writer.js";
-import { leaseEntry } from "../../src/adapters/etcd/database/leases.js";
-import { revisionKey } from "../../src/adapters/etcd/database/mvcc.js";
-import { KeyValue } from "../../src/adapters/etcd/proto/kv.js";
+import { writeBoltFile, type Pair } from "../../src/adapters/etcd/database/bolt-writer.ts";
+import { leaseEntry } from "../../src/adapters/etcd/database/leases.ts";
+import { revisionKey } from "../../src/adapters/etcd/database/mvcc.ts";
+import { KeyValue } from "../../src/adapters/etcd/proto/kv.ts";
 
 /** Without a value, the key is deleted. */
 export type Write = readonly [key: string, value?: string | Buffer];

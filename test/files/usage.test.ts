@@ -3,12 +3,12 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
-import { viewOf } from "../../src/adapters/etcd/database/byte-view.js";
-import { NameTable } from "../../src/data/keys/name-table.js";
-import type { NamedAmounts } from "../../src/data/keys/usage/usage.js";
-import { openSnapshot, type Snapshot } from "../../src/jobs/open-snapshot.js";
-import { testFolder } from "../pki/test-folder.js";
-import { databaseOf, withDigest, type Write } from "./sample-database.js";
+import { viewOf } from "../../src/adapters/etcd/database/byte-view.ts";
+import { NameTable } from "../../src/data/keys/name-table.ts";
+import type { NamedAmounts } from "../../src/data/keys/usage/usage.ts";
+import { openSnapshot, type Snapshot } from "../../src/jobs/open-snapshot.ts";
+import { testFolder } from "../pki/test-folder.ts";
+import { databaseOf, withDigest, type Write } from "./sample-database.ts";
 
 async function snapshotOf(writes: readonly Write[]): Promise<Snapshot> {
   const path = join(testFolder(), "s.db");

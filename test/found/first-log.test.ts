@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { firstLogHazards } from "../../src/engine/plan/hazards/first-log.js";
-import { joiningSettings } from "../../src/engine/steps/first-start.js";
+import { firstLogHazards } from "../../src/engine/plan/hazards/first-log.ts";
+import { joiningSettings } from "../../src/engine/steps/first-start.ts";
 
 const withoutV2 = { "listen-peer-urls": "http://10.0.0.1:2380" };
 const bare = { ...withoutV2, "enable-v2": "true" };

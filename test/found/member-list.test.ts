@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { EtcdError } from "../../src/adapters/etcd/cluster.js";
-import { readMemberList } from "../../src/jobs/connect/machines/read-member-list.js";
+import { EtcdError } from "../../src/adapters/etcd/cluster.ts";
+import { readMemberList } from "../../src/jobs/connect/machines/read-member-list.ts";
 
 const entry = (number: number) => ({
   id: `${number}f`,

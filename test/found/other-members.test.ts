@@ -1,9 +1,9 @@
 /** Which members a cluster has besides those that were found. */
 import { describe, expect, test } from "vitest";
-import { EtcdError, type Cluster, type ListedMember } from "../../src/adapters/etcd/cluster.js";
-import type { MemberEntry } from "../../src/cluster-file/member-list.js";
-import { othersIn } from "../../src/jobs/connect/machines/other-members.js";
-import { readMemberList, type ListSources } from "../../src/jobs/connect/machines/read-member-list.js";
+import { EtcdError, type Cluster, type ListedMember } from "../../src/adapters/etcd/cluster.ts";
+import type { MemberEntry } from "../../src/cluster-file/member-list.ts";
+import { othersIn } from "../../src/jobs/connect/machines/other-members.ts";
+import { readMemberList, type ListSources } from "../../src/jobs/connect/machines/read-member-list.ts";
 
 const listed = (name: string, host = `${name}.example`): ListedMember => ({
   id: `${name}1`,

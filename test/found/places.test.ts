@@ -1,20 +1,20 @@
 /** Members that are found on fake hosts, their places, and the spec that repairs them. */
 import { afterAll, describe, expect, test } from "vitest";
-import type { Host } from "../../src/adapters/host/host.js";
-import { hasClusterFile } from "../../src/cluster-file/connection.js";
-import { specOfMachines } from "../../src/cluster-file/machines-spec.js";
-import type { MachineMember } from "../../src/cluster-file/machines.js";
-import type { Spec } from "../../src/cluster-file/spec.js";
-import { clusterTargetOf, placeOf } from "../../src/cluster-file/target.js";
-import { placelessHazards, reachHazards } from "../../src/engine/plan/hazards/reach.js";
-import type { HazardContext } from "../../src/engine/plan/hazards.js";
-import { findMember, type FoundMember } from "../../src/jobs/connect/discovery/find-member.js";
-import { accessOverSsh } from "../../src/jobs/connect/machines/access-over-ssh.js";
-import { placementOf, type Placement } from "../../src/jobs/connect/machines/on-machine.js";
-import { openPlace } from "../../src/world/open-place.js";
-import { setUpAdopt } from "../adopt/adopting.js";
-import { foreignWorld, processIn, unitFact, type ForeignHost } from "../adopt/foreign-world.js";
-import { addresses, debian, kubeadmPod, kubespray } from "../adopt/layouts.js";
+import type { Host } from "../../src/adapters/host/host.ts";
+import { hasClusterFile } from "../../src/cluster-file/connection.ts";
+import { specOfMachines } from "../../src/cluster-file/machines-spec.ts";
+import type { MachineMember } from "../../src/cluster-file/machines.ts";
+import type { Spec } from "../../src/cluster-file/spec.ts";
+import { clusterTargetOf, placeOf } from "../../src/cluster-file/target.ts";
+import { placelessHazards, reachHazards } from "../../src/engine/plan/hazards/reach.ts";
+import type { HazardContext } from "../../src/engine/plan/hazards.ts";
+import { findMember, type FoundMember } from "../../src/jobs/connect/discovery/find-member.ts";
+import { accessOverSsh } from "../../src/jobs/connect/machines/access-over-ssh.ts";
+import { placementOf, type Placement } from "../../src/jobs/connect/machines/on-machine.ts";
+import { openPlace } from "../../src/world/open-place.ts";
+import { setUpAdopt } from "../adopt/adopting.ts";
+import { foreignWorld, processIn, unitFact, type ForeignHost } from "../adopt/foreign-world.ts";
+import { addresses, debian, kubeadmPod, kubespray } from "../adopt/layouts.ts";
 
 const setup = setUpAdopt();
 afterAll(() => setup.remove());

@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
-import type { StopEffect } from "../../src/adapters/host/host.js";
-import { stopHazards } from "../../src/engine/plan/hazards/stop-effects.js";
-import type { Goal } from "../../src/engine/plan/goals/goals.js";
-import type { Problem } from "../../src/engine/plan/plan.js";
-import { sampleSpec } from "../fake/sample-spec.js";
+import type { StopEffect } from "../../src/adapters/host/host.ts";
+import { stopHazards } from "../../src/engine/plan/hazards/stop-effects.ts";
+import type { Goal } from "../../src/engine/plan/goals/goals.ts";
+import type { Problem } from "../../src/engine/plan/plan.ts";
+import { sampleSpec } from "../fake/sample-spec.ts";
 
 function problemsFor(goal: Goal, effect: StopEffect, steps: readonly object[]): Problem[] {
   const hosts = { a: { reach: "reachable", stopEffects: [effect] } };

@@ -1,9 +1,9 @@
 /** What names the cluster of a command line. */
 import { expect, test } from "vitest";
-import type { AccessFlags } from "../../src/cli/connection/flags.js";
-import { wordsOf } from "../../src/cli/connection/from-flags.js";
-import { targetOfRun } from "../../src/cli/connection/target.js";
-import type { Session } from "../../src/cli/session.js";
+import type { AccessFlags } from "../../src/cli/connection/flags.ts";
+import { wordsOf } from "../../src/cli/connection/from-flags.ts";
+import { targetOfRun } from "../../src/cli/connection/target.ts";
+import type { Session } from "../../src/cli/session.ts";
 
 function kindOf(access: AccessFlags, more: Partial<Session> = {}, env = {}): string {
   const terminal = { cwd: "/nonexistent", env, findsHere: true };

@@ -1,9 +1,9 @@
 /** Faults between a `quorate serve` and a fake world, and between its members, which the fake machines do not have. */
-import { EtcdError, type Member } from "../../src/adapters/etcd/cluster.js";
-import type { Host, LockHolder } from "../../src/adapters/host/host.js";
-import { QuorateError } from "../../src/base/errors/errors.js";
-import type { World } from "../../src/world/world.js";
-import type { FakeWorld } from "../fake/fake-world.js";
+import { EtcdError, type Member } from "../../src/adapters/etcd/cluster.ts";
+import type { Host, LockHolder } from "../../src/adapters/host/host.ts";
+import { QuorateError } from "../../src/base/errors/errors.ts";
+import type { World } from "../../src/world/world.ts";
+import type { FakeWorld } from "../fake/fake-world.ts";
 
 /** Each set has names of members. */
 export class Faults {

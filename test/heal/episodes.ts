@@ -1,9 +1,9 @@
 /** Seeded episodes without a lasting failure. Each ends with a cluster that is whole. */
-import { holderOf, takeLock } from "../../src/engine/apply/lock.js";
-import { restart } from "../../src/jobs/up/restart.js";
-import { worldContext } from "../../src/jobs/connect/world-context.js";
-import { names, type Dice } from "./dice.js";
-import { graceMs, type Site } from "./site.js";
+import { holderOf, takeLock } from "../../src/engine/apply/lock.ts";
+import { restart } from "../../src/jobs/up/restart.ts";
+import { worldContext } from "../../src/jobs/connect/world-context.ts";
+import { names, type Dice } from "./dice.ts";
+import { graceMs, type Site } from "./site.ts";
 
 type Episode = (site: Site, dice: Dice) => Promise<void>;
 

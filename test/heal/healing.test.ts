@@ -2,13 +2,13 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterEach, describe, expect, onTestFinished, test, vi } from "vitest";
-import { readReplacements } from "../../src/adapters/records/healing.js";
-import { Healer } from "../../src/serve/monitor/heal/healer.js";
-import { readMemory } from "../../src/serve/monitor/memory.js";
-import { metricsText } from "../../src/serve/monitor/metrics/text.js";
-import { digestOf } from "../../src/base/files/digest.js";
-import { replaceCommand } from "../fake/with-drop-in.js";
-import { fileWith, graceMs, Site } from "./site.js";
+import { readReplacements } from "../../src/adapters/records/healing.ts";
+import { Healer } from "../../src/serve/monitor/heal/healer.ts";
+import { readMemory } from "../../src/serve/monitor/memory.ts";
+import { metricsText } from "../../src/serve/monitor/metrics/text.ts";
+import { digestOf } from "../../src/base/files/digest.ts";
+import { replaceCommand } from "../fake/with-drop-in.ts";
+import { fileWith, graceMs, Site } from "./site.ts";
 
 let site: Site;
 afterEach(async () => {

@@ -1,11 +1,11 @@
 /** What a failed member's host shows, and why healing then leaves it alone. */
 import { afterEach, describe, expect, test } from "vitest";
-import { readMarker } from "../../src/engine/observe/member-marker.js";
-import { attempt } from "../fake/attempt.js";
-import { FakeWorld } from "../fake/fake-world.js";
-import type { FakeMachine } from "../fake/fake-machine.js";
-import { sampleSpec } from "../fake/sample-spec.js";
-import { fileWith, graceMs, Site } from "./site.js";
+import { readMarker } from "../../src/engine/observe/member-marker.ts";
+import { attempt } from "../fake/attempt.ts";
+import { FakeWorld } from "../fake/fake-world.ts";
+import type { FakeMachine } from "../fake/fake-machine.ts";
+import { sampleSpec } from "../fake/sample-spec.ts";
+import { fileWith, graceMs, Site } from "./site.ts";
 
 const markedMount = ({ files, member }: FakeMachine): string | undefined =>
   readMarker(files.text(`${member.paths.state}/member.json`))?.mount;

@@ -1,13 +1,13 @@
 /** A cluster with `heal: on` that nothing would heal, or that a person has left with a learner. */
 import { afterEach, expect, test } from "vitest";
-import { advise } from "../../src/jobs/advise/advise.js";
-import { doctor } from "../../src/jobs/doctor/doctor.js";
-import { status } from "../../src/jobs/status/status.js";
-import type { Context } from "../../src/jobs/connect/context.js";
-import { fix } from "../../src/jobs/doctor/fix.js";
-import { worldContext } from "../../src/jobs/connect/world-context.js";
-import { troubleOf } from "../../src/serve/page/trouble.js";
-import { fileWith, graceMs, Site } from "./site.js";
+import { advise } from "../../src/jobs/advise/advise.ts";
+import { doctor } from "../../src/jobs/doctor/doctor.ts";
+import { status } from "../../src/jobs/status/status.ts";
+import type { Context } from "../../src/jobs/connect/context.ts";
+import { fix } from "../../src/jobs/doctor/fix.ts";
+import { worldContext } from "../../src/jobs/connect/world-context.ts";
+import { troubleOf } from "../../src/serve/page/trouble.ts";
+import { fileWith, graceMs, Site } from "./site.ts";
 
 let site: Site;
 afterEach(() => site.close());

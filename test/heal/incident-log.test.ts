@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
-import { IncidentLog } from "../../src/serve/monitor/heal/incident-log.js";
-import type { Watched } from "../../src/serve/monitor/watched.js";
+import { IncidentLog } from "../../src/serve/monitor/heal/incident-log.ts";
+import type { Watched } from "../../src/serve/monitor/watched.ts";
 
 it("has the run that has ended the trouble, and none that began afterwards", () => {
   const log = new IncidentLog({ memory: {}, examiner: {}, wake() {} } as unknown as Watched);

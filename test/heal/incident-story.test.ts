@@ -1,9 +1,9 @@
 import { expect, it, onTestFinished, vi } from "vitest";
-import type { RunEvent } from "../../src/engine/apply/events.js";
-import { IncidentLog } from "../../src/serve/monitor/heal/incident-log.js";
-import { runRow } from "../../src/serve/monitor/runs/run-view.js";
-import { incidentViews } from "../../src/serve/monitor/heal/incidents.js";
-import type { Watched } from "../../src/serve/monitor/watched.js";
+import type { RunEvent } from "../../src/engine/apply/events.ts";
+import { IncidentLog } from "../../src/serve/monitor/heal/incident-log.ts";
+import { runRow } from "../../src/serve/monitor/runs/run-view.ts";
+import { incidentViews } from "../../src/serve/monitor/heal/incidents.ts";
+import type { Watched } from "../../src/serve/monitor/watched.ts";
 
 const trouble = { topic: "members", member: "a", text: "2 of 3 voters serve" } as const;
 const signOf = (id: string) => ({ id, text: id });

@@ -1,7 +1,7 @@
 /** `quorate serve` is killed after each change that its repair makes, and started again. */
 import { afterEach, expect, test } from "vitest";
-import { spreadPoints } from "../support/matrix.js";
-import { graceMs, Site } from "./site.js";
+import { spreadPoints } from "../support/matrix.ts";
+import { graceMs, Site } from "./site.ts";
 
 let site: Site;
 afterEach(() => site.close());

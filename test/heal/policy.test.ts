@@ -1,15 +1,15 @@
 /** The decision alone, for the cases that a fake world does not reach cheaply. */
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
-import { resolveHeal } from "../../src/cluster-file/heal.js";
-import type { Finding } from "../../src/engine/diagnosis/finding.js";
-import type { Repair } from "../../src/engine/diagnosis/repair.js";
-import { leaveReasons, waitReasons } from "../../src/jobs/heal/decision.js";
-import type { Case } from "../../src/jobs/heal/case.js";
-import { decide } from "../../src/jobs/heal/policy.js";
-import type { MemberSight, Sight } from "../../src/jobs/heal/sight.js";
-import { noHealingMemory, type StoredAction } from "../../src/jobs/heal/stored.js";
-import { sampleSpec } from "../fake/sample-spec.js";
+import { resolveHeal } from "../../src/cluster-file/heal.ts";
+import type { Finding } from "../../src/engine/diagnosis/finding.ts";
+import type { Repair } from "../../src/engine/diagnosis/repair.ts";
+import { leaveReasons, waitReasons } from "../../src/jobs/heal/decision.ts";
+import type { Case } from "../../src/jobs/heal/case.ts";
+import { decide } from "../../src/jobs/heal/policy.ts";
+import type { MemberSight, Sight } from "../../src/jobs/heal/sight.ts";
+import { noHealingMemory, type StoredAction } from "../../src/jobs/heal/stored.ts";
+import { sampleSpec } from "../fake/sample-spec.ts";
 
 const minute = 60_000;
 const now = 1_800_000_000_000;

@@ -1,7 +1,7 @@
 /** The replacement of a dead host, where the spare or the old host does not behave as planned. */
 import { afterEach, expect, test } from "vitest";
-import { metricsText } from "../../src/serve/monitor/metrics/text.js";
-import { graceMs, Site } from "./site.js";
+import { metricsText } from "../../src/serve/monitor/metrics/text.ts";
+import { graceMs, Site } from "./site.ts";
 
 let site: Site;
 afterEach(() => site.close());

@@ -1,7 +1,7 @@
 /** A real `quorate serve` that heals, as its log shows it. */
 import type { ChildProcess } from "node:child_process";
 import { once } from "node:events";
-import { until } from "../support/until.js";
+import { until } from "../support/until.ts";
 
 /** Short paces, for a short grace period. */
 export const quickPaces = "pace: { api: 1s, hosts: 10s, standby: 3s }\nnotify: { after: 1s }\n";

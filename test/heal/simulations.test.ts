@@ -5,10 +5,10 @@
 import { rmSync } from "node:fs";
 import { join } from "node:path";
 import { afterEach, expect, test } from "vitest";
-import { seed as runSeed } from "../support/matrix.js";
-import { Dice, names } from "./dice.js";
-import { episodes } from "./episodes.js";
-import { graceMs, Site } from "./site.js";
+import { seed as runSeed } from "../support/matrix.ts";
+import { Dice, names } from "./dice.ts";
+import { episodes } from "./episodes.ts";
+import { graceMs, Site } from "./site.ts";
 
 const kinds = Object.entries(episodes);
 const usualFirst = 1 + 2 * kinds.length * (runSeed - 1);

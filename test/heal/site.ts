@@ -3,18 +3,18 @@ import { cpSync, existsSync, mkdtempSync, rmSync, writeFileSync } from "node:fs"
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { vi } from "vitest";
-import { loadSpec } from "../../src/cluster-file/load.js";
-import type { Spec } from "../../src/cluster-file/spec.js";
-import { parseJournal } from "../../src/engine/apply/journal.js";
-import type { Monitor } from "../../src/serve/monitor/monitor.js";
-import * as vaults from "../../src/serve/monitor/observe/backups.js";
-import { openMonitor } from "../../src/serve/monitor/open-monitor.js";
-import type { MonitorSettings } from "../../src/serve/monitor/settings.js";
-import type { BackupRow, ClusterState, IncidentEntry } from "../../src/serve/monitor/state.js";
-import type { World } from "../../src/world/world.js";
-import { attempt } from "../fake/attempt.js";
-import { FakeWorld, type FakeSession } from "../fake/fake-world.js";
-import { disturbed, Faults } from "./disturbed.js";
+import { loadSpec } from "../../src/cluster-file/load.ts";
+import type { Spec } from "../../src/cluster-file/spec.ts";
+import { parseJournal } from "../../src/engine/apply/journal.ts";
+import type { Monitor } from "../../src/serve/monitor/monitor.ts";
+import * as vaults from "../../src/serve/monitor/observe/backups.ts";
+import { openMonitor } from "../../src/serve/monitor/open-monitor.ts";
+import type { MonitorSettings } from "../../src/serve/monitor/settings.ts";
+import type { BackupRow, ClusterState, IncidentEntry } from "../../src/serve/monitor/state.ts";
+import type { World } from "../../src/world/world.ts";
+import { attempt } from "../fake/attempt.ts";
+import { FakeWorld, type FakeSession } from "../fake/fake-world.ts";
+import { disturbed, Faults } from "./disturbed.ts";
 
 export const graceMs = 40_000;
 

@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
-import { memberNamed } from "../../src/cluster-file/spec.js";
-import { closedPort } from "../../src/jobs/heal/spares.js";
-import { attempt } from "../fake/attempt.js";
-import { FakeWorld } from "../fake/fake-world.js";
-import { sampleSpec } from "../fake/sample-spec.js";
+import { memberNamed } from "../../src/cluster-file/spec.ts";
+import { closedPort } from "../../src/jobs/heal/spares.ts";
+import { attempt } from "../fake/attempt.ts";
+import { FakeWorld } from "../fake/fake-world.ts";
+import { sampleSpec } from "../fake/sample-spec.ts";
 
 test("a member that a host cannot dial speaks against that host only while the member serves", async () => {
   const spec = sampleSpec();

@@ -1,8 +1,8 @@
 /** Healing and alerts after `quorate stop MEMBER`. */
 import { afterEach, expect, test } from "vitest";
-import { attempt, type AttemptOptions } from "../fake/attempt.js";
-import { die } from "../scenarios/killed-at-action.js";
-import { graceMs, Site } from "./site.js";
+import { attempt, type AttemptOptions } from "../fake/attempt.ts";
+import { die } from "../scenarios/killed-at-action.ts";
+import { graceMs, Site } from "./site.ts";
 
 let site: Site;
 afterEach(() => site.close());

@@ -3,16 +3,16 @@
  * invites an action: there is a spare and a backup, no pause holds, and a member without data counts as examined.
  */
 import { expect, test } from "vitest";
-import { QuorateError } from "../../src/base/errors/errors.js";
-import { resolveHeal } from "../../src/cluster-file/heal.js";
-import type { Finding } from "../../src/engine/diagnosis/finding.js";
-import type { NoRepair, Repair } from "../../src/engine/diagnosis/repair.js";
-import { decide } from "../../src/jobs/heal/policy.js";
-import { sightOf, withSight, type History, type Seen } from "../../src/jobs/heal/sight.js";
-import { noHealingMemory } from "../../src/jobs/heal/stored.js";
-import type { MemberState } from "../../src/serve/monitor/state.js";
-import { sampleSpec } from "../fake/sample-spec.js";
-import { Dice, names } from "./dice.js";
+import { QuorateError } from "../../src/base/errors/errors.ts";
+import { resolveHeal } from "../../src/cluster-file/heal.ts";
+import type { Finding } from "../../src/engine/diagnosis/finding.ts";
+import type { NoRepair, Repair } from "../../src/engine/diagnosis/repair.ts";
+import { decide } from "../../src/jobs/heal/policy.ts";
+import { sightOf, withSight, type History, type Seen } from "../../src/jobs/heal/sight.ts";
+import { noHealingMemory } from "../../src/jobs/heal/stored.ts";
+import type { MemberState } from "../../src/serve/monitor/state.ts";
+import { sampleSpec } from "../fake/sample-spec.ts";
+import { Dice, names } from "./dice.ts";
 
 const policy = resolveHeal("on", sampleSpec({ members: 4 }).members.slice(3));
 const { graceMs } = policy;

@@ -5,8 +5,8 @@ import { createServer, type Server } from "node:http";
 import { networkInterfaces } from "node:os";
 import { promisify } from "node:util";
 import { expect, test } from "vitest";
-import { clientCommand } from "../../src/adapters/host/clients/commands.js";
-import type { ClientAction, EndpointAnswer, HostAddresses } from "../../src/adapters/host/host.js";
+import { clientCommand } from "../../src/adapters/host/clients/commands.ts";
+import type { ClientAction, EndpointAnswer, HostAddresses } from "../../src/adapters/host/host.ts";
 
 async function perform(action: ClientAction): Promise<void> {
   const { script, answer } = clientCommand(action);

@@ -3,10 +3,10 @@ import { existsSync, statSync, watch } from "node:fs";
 import { mkdir, readdir, readFile, symlink, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { commandsFor } from "../../src/adapters/host/commands/commands.js";
-import type { HostAction } from "../../src/adapters/host/host.js";
-import { openLocalShell } from "../../src/adapters/host/local-host.js";
-import { localTrial, me, type LocalTrial } from "./local-trial.js";
+import { commandsFor } from "../../src/adapters/host/commands/commands.ts";
+import type { HostAction } from "../../src/adapters/host/host.ts";
+import { openLocalShell } from "../../src/adapters/host/local-host.ts";
+import { localTrial, me, type LocalTrial } from "./local-trial.ts";
 
 const target = { service: { kind: "systemd", unitPath: "/etc/systemd/system/etcd.service" }, state: "/state" } as const;
 

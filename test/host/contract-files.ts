@@ -1,9 +1,9 @@
 /** The part of the host contract about observations and files. */
 import { buffer } from "node:stream/consumers";
-import { filesIn, streamFile } from "../../src/adapters/host/stream-file.js";
+import { filesIn, streamFile } from "../../src/adapters/host/stream-file.ts";
 import { expect, it } from "vitest";
-import type { HostAction } from "../../src/adapters/host/host.js";
-import { sha256, toolsFor, type Trial } from "./trial.js";
+import type { HostAction } from "../../src/adapters/host/host.ts";
+import { sha256, toolsFor, type Trial } from "./trial.ts";
 
 export function fileContract(current: () => Trial): void {
   const { at, put, folder, observe, failure } = toolsFor(current);

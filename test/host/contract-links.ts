@@ -1,7 +1,7 @@
 /** The part of the host contract about links among the files of others. */
 import { expect, it } from "vitest";
-import type { HostAction } from "../../src/adapters/host/host.js";
-import { toolsFor, type Trial } from "./trial.js";
+import type { HostAction } from "../../src/adapters/host/host.ts";
+import { toolsFor, type Trial } from "./trial.ts";
 
 export function linkContract(current: () => Trial): void {
   const { at, put, folder, observe, failure } = toolsFor(current);

@@ -1,7 +1,7 @@
 /** The part of the host contract about the service, the lock and round trips. */
 import { expect, it } from "vitest";
-import type { HostAction } from "../../src/adapters/host/host.js";
-import { holder, toolsFor, type Trial } from "./trial.js";
+import type { HostAction } from "../../src/adapters/host/host.ts";
+import { holder, toolsFor, type Trial } from "./trial.ts";
 
 export function workContract(current: () => Trial): void {
   const { at, put, folder, observe, failure } = toolsFor(current);

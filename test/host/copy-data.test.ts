@@ -3,11 +3,11 @@ import { spawnSync } from "node:child_process";
 import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, statSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { afterEach, beforeEach, expect, it } from "vitest";
-import { commandsFor } from "../../src/adapters/host/commands/commands.js";
-import type { Host } from "../../src/adapters/host/host.js";
-import { renderRunScript } from "../../src/adapters/host/places/process/run-script.js";
-import { heldUnit, moveRecordIn, releasedUnit, type MoveRecord } from "../../src/engine/observe/held-unit.js";
-import { localTrial, type LocalTrial } from "./local-trial.js";
+import { commandsFor } from "../../src/adapters/host/commands/commands.ts";
+import type { Host } from "../../src/adapters/host/host.ts";
+import { renderRunScript } from "../../src/adapters/host/places/process/run-script.ts";
+import { heldUnit, moveRecordIn, releasedUnit, type MoveRecord } from "../../src/engine/observe/held-unit.ts";
+import { localTrial, type LocalTrial } from "./local-trial.ts";
 
 let trial: LocalTrial;
 let host: Host;

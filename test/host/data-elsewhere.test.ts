@@ -17,8 +17,8 @@ import {
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
-import { moveAside, removePath } from "../../src/adapters/host/commands/file-commands.js";
-import { smallDisk } from "../support/small-disk.js";
+import { moveAside, removePath } from "../../src/adapters/host/commands/file-commands.ts";
+import { smallDisk } from "../support/small-disk.ts";
 
 const user = process.geteuid?.() ?? 0;
 const sh = (script: string) => {

@@ -4,8 +4,8 @@ import { mkdirSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { quotePath } from "../../src/adapters/host/quote.js";
-import { shellScript } from "../../src/adapters/host/shell-script.js";
+import { quotePath } from "../../src/adapters/host/quote.ts";
+import { shellScript } from "../../src/adapters/host/shell-script.ts";
 
 function listedWithOnlyLs(names: readonly string[]): string[] {
   const data = mkdtempSync(join(tmpdir(), "quorate-listing-"));

@@ -1,7 +1,7 @@
 /** The function that ends kubelet's back-off, with a kubelet and a clock that are only counters. */
 import { spawnSync } from "node:child_process";
 import { expect, it } from "vitest";
-import { scriptText } from "../../src/adapters/host/shell-script.js";
+import { scriptText } from "../../src/adapters/host/shell-script.ts";
 
 /** @param pod sets `pod_state` and `pod_log` for the program `$1` at the second `$now` */
 function run(pod: string, systemctl = 'echo "$* at $now"') {

@@ -4,7 +4,7 @@ import { mkdtempSync, rmSync, utimesSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, it, onTestFinished } from "vitest";
-import { scriptText } from "../../src/adapters/host/shell-script.js";
+import { scriptText } from "../../src/adapters/host/shell-script.ts";
 
 function run(lines: string): { status: number | null; stdout: string; stderr: string } {
   const script = `${scriptText("host/places/static-pod/end-pods.sh")}\nprint_pids() { :; }\n${lines}`;

@@ -1,7 +1,7 @@
 /** A member in a crash loop may end while the host describes it. */
 import { expect, test } from "vitest";
-import { processesIn } from "../../src/adapters/host/observe/observe-other-etcds.js";
-import { Sections } from "../../src/adapters/host/observe/observe-sections.js";
+import { processesIn } from "../../src/adapters/host/observe/observe-other-etcds.ts";
+import { Sections } from "../../src/adapters/host/observe/observe-sections.ts";
 
 const sectionsOf = (pid: string, bodies: Record<string, string>) =>
   Object.entries(bodies).map(([key, text]) => ({ key, words: [pid], body: Buffer.from(text) }));

@@ -4,7 +4,7 @@ import { chmodSync, mkdirSync, mkdtempSync, readdirSync, rmSync, statSync, symli
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { expect, it, onTestFinished } from "vitest";
-import { exchangeData, returnData } from "../../src/adapters/host/commands/restore-commands.js";
+import { exchangeData, returnData } from "../../src/adapters/host/commands/restore-commands.ts";
 
 type Paths = Record<"path" | "staged" | "aside", string>;
 const exchange = (paths: Paths) => exchangeData({ do: "exchange-data", ...paths, owner: "root", group: "root" });

@@ -3,12 +3,12 @@ import { spawnSync } from "node:child_process";
 import { mkdir, readdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import type { Command } from "../../src/adapters/host/commands/command.js";
-import { commandsFor } from "../../src/adapters/host/commands/commands.js";
-import { makeUser } from "../../src/adapters/host/commands/user-command.js";
-import type { HostAction } from "../../src/adapters/host/host.js";
-import { openLocalShell } from "../../src/adapters/host/local-host.js";
-import { localTrial, me, type LocalTrial } from "./local-trial.js";
+import type { Command } from "../../src/adapters/host/commands/command.ts";
+import { commandsFor } from "../../src/adapters/host/commands/commands.ts";
+import { makeUser } from "../../src/adapters/host/commands/user-command.ts";
+import type { HostAction } from "../../src/adapters/host/host.ts";
+import { openLocalShell } from "../../src/adapters/host/local-host.ts";
+import { localTrial, me, type LocalTrial } from "./local-trial.ts";
 
 let trial: LocalTrial;
 beforeEach(async () => {

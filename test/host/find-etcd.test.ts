@@ -4,8 +4,8 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { commandsFor } from "../../src/adapters/host/commands/commands.js";
-import type { EtcdRunners } from "../../src/adapters/host/host.js";
+import { commandsFor } from "../../src/adapters/host/commands/commands.ts";
+import type { EtcdRunners } from "../../src/adapters/host/host.ts";
 
 const id = "a".repeat(64);
 const inspected = {

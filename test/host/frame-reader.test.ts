@@ -1,6 +1,6 @@
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { ErrorReader, OutputReader, type OutputEvent } from "../../src/adapters/host/frame-reader.js";
+import { ErrorReader, OutputReader, type OutputEvent } from "../../src/adapters/host/frame-reader.ts";
 
 const nonce = "00112233445566778899aabb";
 

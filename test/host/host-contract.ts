@@ -3,12 +3,12 @@
  * same tests run on all of them.
  */
 import { afterEach, beforeEach, describe } from "vitest";
-import { fileContract } from "./contract-files.js";
-import { linkContract } from "./contract-links.js";
-import { workContract } from "./contract-work.js";
-import type { Trial } from "./trial.js";
+import { fileContract } from "./contract-files.ts";
+import { linkContract } from "./contract-links.ts";
+import { workContract } from "./contract-work.ts";
+import type { Trial } from "./trial.ts";
 
-export { holder, type Trial } from "./trial.js";
+export { holder, type Trial } from "./trial.ts";
 
 export function hostContract(name: string, makeTrial: () => Promise<Trial>): void {
   describe(`host contract: ${name}`, () => {

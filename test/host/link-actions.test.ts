@@ -5,11 +5,11 @@ import { lstat, mkdir, mkdtemp, readdir, readFile, readlink, rm, symlink, writeF
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
-import { commandsFor } from "../../src/adapters/host/commands/commands.js";
-import type { HostAction } from "../../src/adapters/host/host.js";
-import { lockScript } from "../../src/adapters/host/lock-script.js";
-import { me } from "./local-trial.js";
-import { holder, sha256 } from "./trial.js";
+import { commandsFor } from "../../src/adapters/host/commands/commands.ts";
+import type { HostAction } from "../../src/adapters/host/host.ts";
+import { lockScript } from "../../src/adapters/host/lock-script.ts";
+import { me } from "./local-trial.ts";
+import { holder, sha256 } from "./trial.ts";
 
 const root = process.geteuid?.() === 0;
 const nobody = 65_534;

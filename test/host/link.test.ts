@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { Link } from "../../src/adapters/host/link.js";
+import { Link } from "../../src/adapters/host/link.ts";
 
 function linkWith(roundTripMs: number): Link {
   const link = new Link();

@@ -5,8 +5,8 @@ import { mkdir, mkdtemp, rm, stat, symlink } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
-import { makeDirectories } from "../../src/adapters/host/commands/file-commands.js";
-import { me } from "./local-trial.js";
+import { makeDirectories } from "../../src/adapters/host/commands/file-commands.ts";
+import { me } from "./local-trial.ts";
 
 describe("make-directory as root", () => {
   let folder: string;

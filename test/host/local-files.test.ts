@@ -3,10 +3,10 @@ import { mkdir, mkdtemp, readdir, readFile, rm, stat, writeFile } from "node:fs/
 import { execFileSync, spawnSync } from "node:child_process";
 import { dirname, join } from "node:path";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
-import { failureOf } from "../../src/adapters/host/commands/command-failure.js";
-import type { HostAction } from "../../src/adapters/host/host.js";
-import { localTrial, me, type LocalTrial } from "./local-trial.js";
-import { holder } from "./trial.js";
+import { failureOf } from "../../src/adapters/host/commands/command-failure.ts";
+import type { HostAction } from "../../src/adapters/host/host.ts";
+import { localTrial, me, type LocalTrial } from "./local-trial.ts";
+import { holder } from "./trial.ts";
 
 let trial: LocalTrial;
 beforeEach(async () => {

@@ -2,8 +2,8 @@ import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir, userInfo } from "node:os";
 import { join } from "node:path";
 import { execFileSync } from "node:child_process";
-import { openLocalHost } from "../../src/adapters/host/local-host.js";
-import { hostContract } from "./host-contract.js";
+import { openLocalHost } from "../../src/adapters/host/local-host.ts";
+import { hostContract } from "./host-contract.ts";
 
 hostContract("this machine", async () => {
   const folder = await mkdtemp(join(tmpdir(), "quorate-host-"));

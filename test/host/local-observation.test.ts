@@ -5,11 +5,11 @@ import { chmod, mkdir, readFile, symlink, utimes, writeFile } from "node:fs/prom
 import { createServer } from "node:net";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
-import type { Host, HostAction, HostQuestion, Reachable } from "../../src/adapters/host/host.js";
-import { processesScript } from "../../src/adapters/host/observe/observe-other-etcds.js";
-import { observeScript } from "../../src/adapters/host/observe/observe-script.js";
-import { localTrial, me, type LocalTrial } from "./local-trial.js";
-import { holder } from "./trial.js";
+import type { Host, HostAction, HostQuestion, Reachable } from "../../src/adapters/host/host.ts";
+import { processesScript } from "../../src/adapters/host/observe/observe-other-etcds.ts";
+import { observeScript } from "../../src/adapters/host/observe/observe-script.ts";
+import { localTrial, me, type LocalTrial } from "./local-trial.ts";
+import { holder } from "./trial.ts";
 
 let trial: LocalTrial;
 let own: Host;

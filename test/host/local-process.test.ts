@@ -1,9 +1,9 @@
 import { mkdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, it } from "vitest";
-import type { Host, ServiceFact } from "../../src/adapters/host/host.js";
-import { freePorts } from "../support/free-ports.js";
-import { localTrial, type LocalTrial } from "./local-trial.js";
+import type { Host, ServiceFact } from "../../src/adapters/host/host.ts";
+import { freePorts } from "../support/free-ports.ts";
+import { localTrial, type LocalTrial } from "./local-trial.ts";
 
 let trial: LocalTrial;
 let host: Host;

@@ -3,8 +3,8 @@ import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir, userInfo } from "node:os";
 import { join } from "node:path";
 import { execFileSync } from "node:child_process";
-import type { Host, HostAction, HostQuestion, Reachable } from "../../src/adapters/host/host.js";
-import { openLocalHost } from "../../src/adapters/host/local-host.js";
+import type { Host, HostAction, HostQuestion, Reachable } from "../../src/adapters/host/host.ts";
+import { openLocalHost } from "../../src/adapters/host/local-host.ts";
 import { createHash } from "node:crypto";
 
 export const me = { owner: userInfo().username, group: execFileSync("id", ["-gn"], { encoding: "utf8" }).trim() };

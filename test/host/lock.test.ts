@@ -2,12 +2,12 @@ import { spawnSync } from "node:child_process";
 import { chmod, mkdir, readdir, utimes, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, it } from "vitest";
-import { failureOf } from "../../src/adapters/host/commands/command-failure.js";
-import { lockScript, unlockScript } from "../../src/adapters/host/lock-script.js";
-import { openLocalShell } from "../../src/adapters/host/local-host.js";
-import type { Shell } from "../../src/adapters/host/shell.js";
-import { holder } from "./host-contract.js";
-import { localTrial, type LocalTrial } from "./local-trial.js";
+import { failureOf } from "../../src/adapters/host/commands/command-failure.ts";
+import { lockScript, unlockScript } from "../../src/adapters/host/lock-script.ts";
+import { openLocalShell } from "../../src/adapters/host/local-host.ts";
+import type { Shell } from "../../src/adapters/host/shell.ts";
+import { holder } from "./host-contract.ts";
+import { localTrial, type LocalTrial } from "./local-trial.ts";
 
 let trial: LocalTrial;
 const shells: Shell[] = [];

@@ -2,9 +2,9 @@ import { createHash } from "node:crypto";
 import { appendFile, chmod, mkdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import type { Host } from "../../src/adapters/host/host.js";
-import { manifestDigest, parseManifest } from "../../src/adapters/host/manifest.js";
-import { localTrial, type LocalTrial } from "./local-trial.js";
+import type { Host } from "../../src/adapters/host/host.ts";
+import { manifestDigest, parseManifest } from "../../src/adapters/host/manifest.ts";
+import { localTrial, type LocalTrial } from "./local-trial.ts";
 
 const sha256 = (text: string): string => createHash("sha256").update(text).digest("hex");
 

@@ -1,10 +1,10 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
-import { foundMember } from "../../src/cluster-file/found-spec.js";
-import { questionAbout } from "../../src/engine/observe/question.js";
-import { knownNotes } from "../../src/engine/observe/script-notes.js";
-import { localTrial, type LocalTrial } from "./local-trial.js";
+import { foundMember } from "../../src/cluster-file/found-spec.ts";
+import { questionAbout } from "../../src/engine/observe/question.ts";
+import { knownNotes } from "../../src/engine/observe/script-notes.ts";
+import { localTrial, type LocalTrial } from "./local-trial.ts";
 
 let trial: LocalTrial;
 beforeEach(async () => {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { addressesOf, ipv6Text, listenersOf } from "../../src/adapters/host/observe/observe-network.js";
+import { addressesOf, ipv6Text, listenersOf } from "../../src/adapters/host/observe/observe-network.ts";
 
 const trie = `==> /proc/net/fib_trie <==
 Main:

@@ -4,11 +4,11 @@ import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { openLocalHost } from "../../src/adapters/host/local-host.js";
-import type { HostQuestion, Reachable } from "../../src/adapters/host/host.js";
-import { etcdFolder } from "../support/etcd-binaries.js";
-import { freePorts } from "../support/free-ports.js";
-import { until } from "../support/until.js";
+import { openLocalHost } from "../../src/adapters/host/local-host.ts";
+import type { HostQuestion, Reachable } from "../../src/adapters/host/host.ts";
+import { etcdFolder } from "../support/etcd-binaries.ts";
+import { freePorts } from "../support/free-ports.ts";
+import { until } from "../support/until.ts";
 
 const pair = [
   "# what a person wrote above it",

@@ -1,11 +1,11 @@
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { QuorateError } from "../../src/base/errors/errors.js";
-import type { HostQuestion } from "../../src/adapters/host/host.js";
-import { manifestDigest } from "../../src/adapters/host/manifest.js";
-import { parseHolder, parseObservation } from "../../src/adapters/host/observe/observe-parse.js";
-import { observeScript, statPaths } from "../../src/adapters/host/observe/observe-script.js";
-import { scriptText } from "../../src/adapters/host/shell-script.js";
+import { QuorateError } from "../../src/base/errors/errors.ts";
+import type { HostQuestion } from "../../src/adapters/host/host.ts";
+import { manifestDigest } from "../../src/adapters/host/manifest.ts";
+import { parseHolder, parseObservation } from "../../src/adapters/host/observe/observe-parse.ts";
+import { observeScript, statPaths } from "../../src/adapters/host/observe/observe-script.ts";
+import { scriptText } from "../../src/adapters/host/shell-script.ts";
 
 const nonce = "ab12";
 const question: HostQuestion = {

@@ -7,7 +7,7 @@ import { mkdtempSync, rmSync, symlinkSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { needProgram } from "../support/programs.js";
+import { needProgram } from "../support/programs.ts";
 
 const tools =
   `cat chmod chown chroot cp cut date dd env find grep gzip head id ln ls mkdir mktemp mv nice readlink realpath rm

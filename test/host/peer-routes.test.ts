@@ -6,9 +6,9 @@ import { connect, createServer, type AddressInfo, type Socket } from "node:net";
 import { join } from "node:path";
 import { buffer } from "node:stream/consumers";
 import { expect, onTestFinished, test, vi } from "vitest";
-import { PeerRoutes, type PeerHost } from "../../src/adapters/host/ssh/peer-routes.js";
-import type { Port } from "../../src/adapters/host/ssh/tunnel.js";
-import { fakeSsh } from "./fake-ssh.js";
+import { PeerRoutes, type PeerHost } from "../../src/adapters/host/ssh/peer-routes.ts";
+import type { Port } from "../../src/adapters/host/ssh/tunnel.ts";
+import { fakeSsh } from "./fake-ssh.ts";
 
 /** 127.0.0.1, spelled so that it is not taken for a loopback address, which no host would dial. */
 const address = "0177.0.0.1";

@@ -3,9 +3,9 @@ import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { mkdir, symlink, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import type { Host } from "../../src/adapters/host/host.js";
-import { until } from "../support/until.js";
-import { localTrial, me, type LocalTrial } from "./local-trial.js";
+import type { Host } from "../../src/adapters/host/host.ts";
+import { until } from "../support/until.ts";
+import { localTrial, me, type LocalTrial } from "./local-trial.ts";
 
 let trial: LocalTrial;
 let host: Host;

@@ -1,7 +1,7 @@
 import { execFileSync } from "node:child_process";
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { quote, quoteAccount, quoteMode, quoteOwnPath, quotePath, quoteUnit } from "../../src/adapters/host/quote.js";
+import { quote, quoteAccount, quoteMode, quoteOwnPath, quotePath, quoteUnit } from "../../src/adapters/host/quote.ts";
 
 const hostile = fc.string({
   unit: fc.constantFrom(

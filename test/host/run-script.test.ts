@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import * as fc from "fast-check";
 import { afterAll, expect, it } from "vitest";
-import { renderRunScript } from "../../src/adapters/host/places/process/run-script.js";
+import { renderRunScript } from "../../src/adapters/host/places/process/run-script.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "quorate-run-"));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));

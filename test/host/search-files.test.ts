@@ -2,10 +2,10 @@
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
-import { signsOfV2Writes } from "../../src/adapters/etcd/wal/requests.js";
-import { hasNoMatch } from "../../src/adapters/host/read-parts.js";
-import { signsOfPatroni } from "../../src/data/coordination/patroni.js";
-import { localTrial, type LocalTrial } from "./local-trial.js";
+import { signsOfV2Writes } from "../../src/adapters/etcd/wal/requests.ts";
+import { hasNoMatch } from "../../src/adapters/host/read-parts.ts";
+import { signsOfPatroni } from "../../src/data/coordination/patroni.ts";
+import { localTrial, type LocalTrial } from "./local-trial.ts";
 
 let trial: LocalTrial;
 beforeEach(async () => {

@@ -4,10 +4,10 @@ import { chmod, mkdir, mkdtemp, readFile, rm, writeFile } from "node:fs/promises
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
-import { commandsFor } from "../../src/adapters/host/commands/commands.js";
-import type { HostAction } from "../../src/adapters/host/host.js";
-import { me } from "./local-trial.js";
-import { sha256 } from "./trial.js";
+import { commandsFor } from "../../src/adapters/host/commands/commands.ts";
+import type { HostAction } from "../../src/adapters/host/host.ts";
+import { me } from "./local-trial.ts";
+import { sha256 } from "./trial.ts";
 
 describe("SELinux labels", () => {
   let base: string;

@@ -4,12 +4,12 @@ import { once } from "node:events";
 import { readdirSync } from "node:fs";
 import { connect } from "node:net";
 import { expect, onTestFinished, test } from "vitest";
-import type { Host } from "../../src/adapters/host/host.js";
-import { openLocalHost } from "../../src/adapters/host/local-host.js";
-import { holderOf } from "../../src/engine/apply/lock.js";
-import { freshFolder } from "../release/support/folders.js";
-import { freePorts } from "../support/free-ports.js";
-import { until } from "../support/until.js";
+import type { Host } from "../../src/adapters/host/host.ts";
+import { openLocalHost } from "../../src/adapters/host/local-host.ts";
+import { holderOf } from "../../src/engine/apply/lock.ts";
+import { freshFolder } from "../release/support/folders.ts";
+import { freePorts } from "../support/free-ports.ts";
+import { until } from "../support/until.ts";
 
 function openHost(state: string): Host {
   const host = openLocalHost("a", { state, readIdentity: () => undefined });

@@ -1,14 +1,14 @@
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, it } from "vitest";
-import { QuorateError } from "../../src/base/errors/errors.js";
-import { lostShell } from "../../src/adapters/host/commands/command-failure.js";
-import { openLocalShell } from "../../src/adapters/host/local-host.js";
-import { openSshHost } from "../../src/adapters/host/ssh/ssh-host.js";
-import { ShellHost } from "../../src/adapters/host/shell-host.js";
-import type { Shell } from "../../src/adapters/host/shell.js";
-import { holder } from "./host-contract.js";
-import { localTrial, type LocalTrial } from "./local-trial.js";
+import { QuorateError } from "../../src/base/errors/errors.ts";
+import { lostShell } from "../../src/adapters/host/commands/command-failure.ts";
+import { openLocalShell } from "../../src/adapters/host/local-host.ts";
+import { openSshHost } from "../../src/adapters/host/ssh/ssh-host.ts";
+import { ShellHost } from "../../src/adapters/host/shell-host.ts";
+import type { Shell } from "../../src/adapters/host/shell.ts";
+import { holder } from "./host-contract.ts";
+import { localTrial, type LocalTrial } from "./local-trial.ts";
 
 let trial: LocalTrial;
 let host: ShellHost;

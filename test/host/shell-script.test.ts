@@ -1,10 +1,10 @@
 /** What is sent to a host means the same as the `.sh` file that a reviewer reads. */
 import { spawnSync } from "node:child_process";
 import { describe, expect, it } from "vitest";
-import { scriptStatus } from "../../src/adapters/host/commands/command.js";
-import { quote } from "../../src/adapters/host/quote.js";
-import { scriptFiles } from "../../src/adapters/host/script-files.js";
-import { scriptLine, scriptText, shellScript } from "../../src/adapters/host/shell-script.js";
+import { scriptStatus } from "../../src/adapters/host/commands/command.ts";
+import { quote } from "../../src/adapters/host/quote.ts";
+import { scriptFiles } from "../../src/adapters/host/script-files.ts";
+import { scriptLine, scriptText, shellScript } from "../../src/adapters/host/shell-script.ts";
 
 const files = [...scriptFiles()];
 

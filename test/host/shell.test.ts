@@ -4,10 +4,10 @@ import { mkdtemp, readFile, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { QuorateError } from "../../src/base/errors/errors.js";
-import { lostShell } from "../../src/adapters/host/commands/command-failure.js";
-import { remoteCommand, shellProgram } from "../../src/adapters/host/shell-loop.js";
-import { Shell, type ShellOptions } from "../../src/adapters/host/shell.js";
+import { QuorateError } from "../../src/base/errors/errors.ts";
+import { lostShell } from "../../src/adapters/host/commands/command-failure.ts";
+import { remoteCommand, shellProgram } from "../../src/adapters/host/shell-loop.ts";
+import { Shell, type ShellOptions } from "../../src/adapters/host/shell.ts";
 
 const nonce = "0123456789abcdef01234567";
 const children: ChildProcessWithoutNullStreams[] = [];

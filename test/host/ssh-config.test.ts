@@ -3,9 +3,9 @@ import { spawnSync } from "node:child_process";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
-import { cipherOptions, effectiveConfig, sessionOptions } from "../../src/adapters/host/ssh/ssh-config.js";
-import { sshLimits } from "../../src/adapters/host/ssh/ssh-config.js";
-import type { SshTarget } from "../../src/adapters/host/ssh/ssh-target.js";
+import { cipherOptions, effectiveConfig, sessionOptions } from "../../src/adapters/host/ssh/ssh-config.ts";
+import { sshLimits } from "../../src/adapters/host/ssh/ssh-config.ts";
+import type { SshTarget } from "../../src/adapters/host/ssh/ssh-target.ts";
 
 const target: SshTarget = {
   ...{ kind: "ssh", host: "h", user: undefined, port: undefined, identity: undefined, jump: undefined },

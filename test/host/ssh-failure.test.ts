@@ -1,10 +1,10 @@
 import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { afterEach, describe, expect, it } from "vitest";
-import type { QuorateError } from "../../src/base/errors/errors.js";
-import type { SshTarget } from "../../src/adapters/host/ssh/ssh-target.js";
-import { openSshShell } from "../../src/adapters/host/ssh/ssh-host.js";
-import { fails, fakeSsh, type FakeSsh } from "./fake-ssh.js";
+import type { QuorateError } from "../../src/base/errors/errors.ts";
+import type { SshTarget } from "../../src/adapters/host/ssh/ssh-target.ts";
+import { openSshShell } from "../../src/adapters/host/ssh/ssh-host.ts";
+import { fails, fakeSsh, type FakeSsh } from "./fake-ssh.ts";
 
 const target: SshTarget = {
   kind: "ssh",

@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
-import { openSshHost } from "../../src/adapters/host/ssh/ssh-host.js";
-import { sshDestination, type SshTarget } from "../../src/adapters/host/ssh/ssh-target.js";
-import { sshLimits } from "../../src/adapters/host/ssh/ssh-config.js";
-import { remoteCommand } from "../../src/adapters/host/shell-loop.js";
+import { openSshHost } from "../../src/adapters/host/ssh/ssh-host.ts";
+import { sshDestination, type SshTarget } from "../../src/adapters/host/ssh/ssh-target.ts";
+import { sshLimits } from "../../src/adapters/host/ssh/ssh-config.ts";
+import { remoteCommand } from "../../src/adapters/host/shell-loop.ts";
 
 const target: SshTarget = {
   kind: "ssh",

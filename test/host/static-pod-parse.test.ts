@@ -1,10 +1,10 @@
 /** Reads what the scripts print about a static pod and its node. */
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { Sections } from "../../src/adapters/host/observe/observe-sections.js";
-import { factsIn } from "../../src/adapters/host/places/static-pod/observe.js";
-import { questionFor } from "../../src/engine/observe/question.js";
-import { kubeadmSpec } from "../fake/kubeadm/kubeadm-world.js";
+import { Sections } from "../../src/adapters/host/observe/observe-sections.ts";
+import { factsIn } from "../../src/adapters/host/places/static-pod/observe.ts";
+import { questionFor } from "../../src/engine/observe/question.ts";
+import { kubeadmSpec } from "../fake/kubeadm/kubeadm-world.ts";
 
 const spec = kubeadmSpec();
 const question = questionFor(spec, spec.members[0]!, []);

@@ -8,9 +8,9 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
-import { scriptText } from "../../src/adapters/host/shell-script.js";
-import { needProgram } from "../support/programs.js";
-import { testAuthority, type PemPair } from "../support/test-certificates.js";
+import { scriptText } from "../../src/adapters/host/shell-script.ts";
+import { needProgram } from "../support/programs.ts";
+import { testAuthority, type PemPair } from "../support/test-certificates.ts";
 
 const run = promisify(execFile);
 const script = `${scriptText("host/places/static-pod/readyz.sh")}\nprint_readyz "$1" 2>/dev/null`;

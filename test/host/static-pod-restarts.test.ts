@@ -4,7 +4,7 @@ import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, it } from "vitest";
-import { scriptText } from "../../src/adapters/host/shell-script.js";
+import { scriptText } from "../../src/adapters/host/shell-script.ts";
 
 let folder: string;
 let logs: string;

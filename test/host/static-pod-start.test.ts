@@ -13,10 +13,10 @@ import {
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, it } from "vitest";
-import { commandsFor } from "../../src/adapters/host/commands/commands.js";
-import type { HostAction } from "../../src/adapters/host/host.js";
-import { etcdManifest } from "../fake/kubeadm/manifests.js";
-import { startIn } from "../../src/engine/observe/member-start.js";
+import { commandsFor } from "../../src/adapters/host/commands/commands.ts";
+import type { HostAction } from "../../src/adapters/host/host.ts";
+import { etcdManifest } from "../fake/kubeadm/manifests.ts";
+import { startIn } from "../../src/engine/observe/member-start.ts";
 
 const members = "a=https://10.64.3.7:2380,b=https://[fd00::8]:2380,c=https://node-c.example:2380";
 const alone = "--initial-cluster=b=https://[fd00::8]:2380";

@@ -4,8 +4,8 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { commandsFor } from "../../src/adapters/host/commands/commands.js";
-import type { HostAction } from "../../src/adapters/host/host.js";
+import { commandsFor } from "../../src/adapters/host/commands/commands.ts";
+import type { HostAction } from "../../src/adapters/host/host.ts";
 
 const service = { kind: "systemd", unitPath: "/etc/systemd/system/etcd.service" } as const;
 

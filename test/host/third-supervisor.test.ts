@@ -3,16 +3,16 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, it, onTestFinished } from "vitest";
-import { openLocalHost } from "../../src/adapters/host/local-host.js";
-import { quotePath } from "../../src/adapters/host/quote.js";
-import { scriptFiles } from "../../src/adapters/host/script-files.js";
-import type { Control, ControlContext } from "../../src/adapters/host/places/controls.js";
-import type { Supervisor, SupervisorKind } from "../../src/adapters/host/places/supervisor.js";
-import { supervisors } from "../../src/adapters/host/places/supervisors.js";
-import type { Spec } from "../../src/cluster-file/spec.js";
-import { attempt } from "../fake/attempt.js";
-import { FakeWorld } from "../fake/fake-world.js";
-import { sampleSpec } from "../fake/sample-spec.js";
+import { openLocalHost } from "../../src/adapters/host/local-host.ts";
+import { quotePath } from "../../src/adapters/host/quote.ts";
+import { scriptFiles } from "../../src/adapters/host/script-files.ts";
+import type { Control, ControlContext } from "../../src/adapters/host/places/controls.ts";
+import type { Supervisor, SupervisorKind } from "../../src/adapters/host/places/supervisor.ts";
+import { supervisors } from "../../src/adapters/host/places/supervisors.ts";
+import type { Spec } from "../../src/cluster-file/spec.ts";
+import { attempt } from "../fake/attempt.ts";
+import { FakeWorld } from "../fake/fake-world.ts";
+import { sampleSpec } from "../fake/sample-spec.ts";
 
 const kind = "switch" as SupervisorKind;
 

@@ -1,7 +1,7 @@
 /** The host under test in the host contract, and functions to test it. Uses only the interface. */
 import { createHash } from "node:crypto";
-import { QuorateError } from "../../src/base/errors/errors.js";
-import type { Host, HostAction, HostQuestion, LockHolder, Reachable } from "../../src/adapters/host/host.js";
+import { QuorateError } from "../../src/base/errors/errors.ts";
+import type { Host, HostAction, HostQuestion, LockHolder, Reachable } from "../../src/adapters/host/host.ts";
 
 /** A host under test, and a second connection to it, as another operator would have. */
 export interface Trial {

@@ -4,8 +4,8 @@ import { mkdir, readdir } from "node:fs/promises";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { expect, onTestFinished, test } from "vitest";
-import { tryExchange } from "../../src/adapters/host/commands/restore-commands.js";
-import { localTrial, me } from "./local-trial.js";
+import { tryExchange } from "../../src/adapters/host/commands/restore-commands.ts";
+import { localTrial, me } from "./local-trial.ts";
 
 test("trials of several runs at once all work, and leave nothing", async () => {
   const trial = await localTrial();

@@ -5,10 +5,10 @@ import { mkdir, mkdtemp, readlink, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { afterEach, describe, expect, it } from "vitest";
-import type { SshTarget } from "../../src/adapters/host/ssh/ssh-target.js";
-import { openTunnel, openTunnels, tunnelArguments, type Tunnel } from "../../src/adapters/host/ssh/tunnel.js";
-import { sampleSpec } from "../fake/sample-spec.js";
-import { fails, fakeSsh, type FakeSsh } from "./fake-ssh.js";
+import type { SshTarget } from "../../src/adapters/host/ssh/ssh-target.ts";
+import { openTunnel, openTunnels, tunnelArguments, type Tunnel } from "../../src/adapters/host/ssh/tunnel.ts";
+import { sampleSpec } from "../fake/sample-spec.ts";
+import { fails, fakeSsh, type FakeSsh } from "./fake-ssh.ts";
 
 const target: SshTarget = {
   kind: "ssh",

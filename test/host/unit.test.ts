@@ -4,8 +4,8 @@ import {
   type UnitValue,
   unitArgument,
   unitAssignment,
-} from "../../src/adapters/host/places/systemd/unit.js";
-import { unitLine } from "../../src/adapters/host/places/systemd/unit-lines.js";
+} from "../../src/adapters/host/places/systemd/unit.ts";
+import { unitLine } from "../../src/adapters/host/places/systemd/unit-lines.ts";
 
 const value: UnitValue = {
   description: "etcd member a of demo",

@@ -2,7 +2,7 @@
 import { chmod, mkdir, readdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { localTrial, type LocalTrial } from "./local-trial.js";
+import { localTrial, type LocalTrial } from "./local-trial.ts";
 
 describe("the check for keys of the v2 API", () => {
   let trial: LocalTrial;

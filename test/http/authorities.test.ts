@@ -1,9 +1,9 @@
 import { createServer } from "node:https";
 import { expect, test } from "vitest";
-import { fetchText } from "../../src/adapters/release/download.js";
-import { freshFolder } from "../release/support/folders.js";
-import { testAuthority } from "../support/test-certificates.js";
-import { listen, startProxy } from "./loopback.js";
+import { fetchText } from "../../src/adapters/release/download.ts";
+import { freshFolder } from "../release/support/folders.ts";
+import { testAuthority } from "../support/test-certificates.ts";
+import { listen, startProxy } from "./loopback.ts";
 
 const limits = { bytes: 1 << 20, stall: 10_000, attempts: 1 };
 

@@ -3,11 +3,11 @@ import { createServer } from "node:http";
 import { join } from "node:path";
 import { text } from "node:stream/consumers";
 import { describe, expect, test } from "vitest";
-import { downloadTo, fetchText } from "../../src/adapters/release/download.js";
-import { requestUrl } from "../../src/adapters/http/notify.js";
-import { failure } from "../release/support/failure.js";
-import { freshFolder } from "../release/support/folders.js";
-import { listen, startProxy, startSite, type Listening } from "./loopback.js";
+import { downloadTo, fetchText } from "../../src/adapters/release/download.ts";
+import { requestUrl } from "../../src/adapters/http/notify.ts";
+import { failure } from "../release/support/failure.ts";
+import { freshFolder } from "../release/support/folders.ts";
+import { listen, startProxy, startSite, type Listening } from "./loopback.ts";
 
 const limits = { bytes: 1 << 20, stall: 10_000, attempts: 1 };
 const helloSite = (): Promise<Listening> => startSite((_request, response) => response.end("hello"));

@@ -1,16 +1,16 @@
 /** Which cluster files count as older than the applied one. */
 import { expect, it } from "vitest";
-import type { AppliedFile } from "../../src/adapters/records/applied-file.js";
-import { parseSpec } from "../../src/cluster-file/load.js";
-import type { Spec } from "../../src/cluster-file/spec.js";
-import { fieldsOf } from "../../src/cluster-file/text/fields.js";
-import { withOwnFields } from "../../src/cluster-file/text/own-fields.js";
-import { checkFile } from "../../src/jobs/run/applied/guard-plan.js";
-import { afterApplying, latestOf, maySupply, seenIn, takenBack } from "../../src/jobs/run/applied/history.js";
-import { changesText } from "../../src/jobs/run/applied/older-file.js";
-import { survey } from "../../src/jobs/run/survey/survey.js";
-import { FakeWorld } from "../fake/fake-world.js";
-import { sampleSpec } from "../fake/sample-spec.js";
+import type { AppliedFile } from "../../src/adapters/records/applied-file.ts";
+import { parseSpec } from "../../src/cluster-file/load.ts";
+import type { Spec } from "../../src/cluster-file/spec.ts";
+import { fieldsOf } from "../../src/cluster-file/text/fields.ts";
+import { withOwnFields } from "../../src/cluster-file/text/own-fields.ts";
+import { checkFile } from "../../src/jobs/run/applied/guard-plan.ts";
+import { afterApplying, latestOf, maySupply, seenIn, takenBack } from "../../src/jobs/run/applied/history.ts";
+import { changesText } from "../../src/jobs/run/applied/older-file.ts";
+import { survey } from "../../src/jobs/run/survey/survey.ts";
+import { FakeWorld } from "../fake/fake-world.ts";
+import { sampleSpec } from "../fake/sample-spec.ts";
 
 const three = "members: { a: 10.0.0.1, b: 10.0.0.2, c: 10.0.0.3 }\n";
 const fileWith = (more: string) => `name: etcd\n${more.includes("members") ? "" : three}${more}\n`;

@@ -1,9 +1,9 @@
 import { expect, it } from "vitest";
-import { settledPlan } from "../../src/jobs/run/settled-plan.js";
-import { planOf, survey } from "../../src/jobs/run/survey/survey.js";
-import { attempt } from "../fake/attempt.js";
-import { FakeWorld } from "../fake/fake-world.js";
-import { sampleSpec } from "../fake/sample-spec.js";
+import { settledPlan } from "../../src/jobs/run/settled-plan.ts";
+import { planOf, survey } from "../../src/jobs/run/survey/survey.ts";
+import { attempt } from "../fake/attempt.ts";
+import { FakeWorld } from "../fake/fake-world.ts";
+import { sampleSpec } from "../fake/sample-spec.ts";
 
 it("surveys again while members run and none answers yet, instead of reporting lost data", async () => {
   const world = new FakeWorld(sampleSpec());

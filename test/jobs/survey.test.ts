@@ -1,9 +1,9 @@
 import { expect, it } from "vitest";
-import { planOf, survey } from "../../src/jobs/run/survey/survey.js";
-import { attempt } from "../fake/attempt.js";
-import { FakeWorld } from "../fake/fake-world.js";
-import { Killed } from "../fake/killed.js";
-import { sampleSpec } from "../fake/sample-spec.js";
+import { planOf, survey } from "../../src/jobs/run/survey/survey.ts";
+import { attempt } from "../fake/attempt.ts";
+import { FakeWorld } from "../fake/fake-world.ts";
+import { Killed } from "../fake/killed.ts";
+import { sampleSpec } from "../fake/sample-spec.ts";
 
 it("keeps the running version instead of the recorded one when the cluster file has none", async () => {
   const world = new FakeWorld(sampleSpec({ version: "3.5.35" }));

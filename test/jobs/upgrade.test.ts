@@ -1,8 +1,8 @@
 /** Errors for missing versions when a source does not answer. */
 import { beforeEach, expect, it } from "vitest";
-import { findUpgradePath, upgradeTarget } from "../../src/jobs/run/survey/upgrade-path.js";
-import { FakeWorld } from "../fake/fake-world.js";
-import { sampleSpec } from "../fake/sample-spec.js";
+import { findUpgradePath, upgradeTarget } from "../../src/jobs/run/survey/upgrade-path.ts";
+import { FakeWorld } from "../fake/fake-world.ts";
+import { sampleSpec } from "../fake/sample-spec.ts";
 
 let world: FakeWorld;
 beforeEach(() => {

@@ -1,9 +1,9 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { quorate } from "../cli/memory-terminal.js";
-import { demandDescribed } from "../cli/output.js";
-import { onVersion } from "../support/matrix.js";
-import { realEtcd, type RealEtcd } from "../support/real-etcd.js";
-import { until } from "../support/until.js";
+import { quorate } from "../cli/memory-terminal.ts";
+import { demandDescribed } from "../cli/output.ts";
+import { onVersion } from "../support/matrix.ts";
+import { realEtcd, type RealEtcd } from "../support/real-etcd.ts";
+import { until } from "../support/until.ts";
 
 describe.each(onVersion("3.7.3"))("etcd %s", (version) => {
   let etcd: RealEtcd;

@@ -1,13 +1,13 @@
 import { expect, it } from "vitest";
-import { metricsIn } from "../../src/adapters/etcd/metrics.js";
-import { Event, Event_EventType } from "../../src/adapters/etcd/proto/kv.js";
-import { styleOf } from "../../src/cli/terminal.js";
-import { requestsBetween } from "../../src/data/keys/usage/request-counts.js";
-import { WriteTally } from "../../src/data/keys/usage/write-tally.js";
-import { decodeObject } from "../../src/data/kubernetes/decode/decode-object.js";
-import { listAt, textAt } from "../../src/data/kubernetes/json.js";
-import { activityLines } from "../../src/render/activity-text.js";
-import { stored } from "../kubernetes/captured.js";
+import { metricsIn } from "../../src/adapters/etcd/metrics.ts";
+import { Event, Event_EventType } from "../../src/adapters/etcd/proto/kv.ts";
+import { styleOf } from "../../src/cli/terminal.ts";
+import { requestsBetween } from "../../src/data/keys/usage/request-counts.ts";
+import { WriteTally } from "../../src/data/keys/usage/write-tally.ts";
+import { decodeObject } from "../../src/data/kubernetes/decode/decode-object.ts";
+import { listAt, textAt } from "../../src/data/kubernetes/json.ts";
+import { activityLines } from "../../src/render/activity-text.ts";
+import { stored } from "../kubernetes/captured.ts";
 
 const now = Date.parse("2026-03-14T09:30:00Z");
 const put = (key: string, value: string | Uint8Array): Event =>

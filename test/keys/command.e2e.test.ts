@@ -1,9 +1,9 @@
 /** `quorate keys` and its neighbours on a real etcd, which etcdctl writes to. The tests build on each other. */
 import { execFileSync, spawn, spawnSync } from "node:child_process";
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
-import { BackupSite } from "../backup/site.js";
-import { etcdFolder } from "../support/etcd-binaries.js";
-import { smallDisk } from "../support/small-disk.js";
+import { BackupSite } from "../backup/site.ts";
+import { etcdFolder } from "../support/etcd-binaries.ts";
+import { smallDisk } from "../support/small-disk.ts";
 
 let site: BackupSite;
 let variables: string;

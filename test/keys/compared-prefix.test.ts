@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { comparedPrefix } from "../../src/data/keys/key-selection.js";
-import { withExportedKeys } from "../../src/data/keys/read-export.js";
+import { comparedPrefix } from "../../src/data/keys/key-selection.ts";
+import { withExportedKeys } from "../../src/data/keys/read-export.ts";
 
 const exportOf = (prefix: string) =>
   [

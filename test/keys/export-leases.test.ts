@@ -1,8 +1,8 @@
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { expect, test } from "vitest";
-import { KeyValue } from "../../src/adapters/etcd/proto/kv.js";
-import { exportKeys } from "../../src/data/keys/export-keys.js";
-import type { KeySet } from "../../src/data/keys/key-set.js";
+import { KeyValue } from "../../src/adapters/etcd/proto/kv.ts";
+import { exportKeys } from "../../src/data/keys/export-keys.ts";
+import type { KeySet } from "../../src/data/keys/key-set.ts";
 
 test("an export asks for many TTLs at once, each once, and has each lease right before its first key", async () => {
   const leases = Array.from({ length: 1_000 }, (_, number) => BigInt(1 + (number % 600)));

@@ -1,7 +1,7 @@
 import { gzipSync } from "node:zlib";
 import { expect, it } from "vitest";
-import { exportLines } from "../../src/data/keys/export-lines.js";
-import { withExportedKeys } from "../../src/data/keys/read-export.js";
+import { exportLines } from "../../src/data/keys/export-lines.ts";
+import { withExportedKeys } from "../../src/data/keys/read-export.ts";
 
 const head = '{"type":"keys","format":1,"revision":"5","prefixBase64":""}';
 const exported = `${head}\n{"type":"key","key":"/a","value":"café 😀"}\n{"type":"end","keys":1}\n`;

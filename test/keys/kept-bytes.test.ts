@@ -1,6 +1,6 @@
 import { randomBytes } from "node:crypto";
 import { expect, test } from "vitest";
-import { KeptBytes } from "../../src/base/files/kept-bytes.js";
+import { KeptBytes } from "../../src/base/files/kept-bytes.ts";
 
 test("copies of any length keep their bytes, and hold little more memory than these", () => {
   const kept = new KeptBytes();

@@ -2,9 +2,9 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { quorate } from "../cli/memory-terminal.js";
-import { etcdFolder } from "../support/etcd-binaries.js";
-import { realEtcd, type RealEtcd } from "../support/real-etcd.js";
+import { quorate } from "../cli/memory-terminal.ts";
+import { etcdFolder } from "../support/etcd-binaries.ts";
+import { realEtcd, type RealEtcd } from "../support/real-etcd.ts";
 
 const version = "3.6.16";
 const prefixes = ["/app/", "/club/members/", "/pg/leader"];

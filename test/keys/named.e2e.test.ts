@@ -2,8 +2,8 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { realEtcd, type RealEtcd } from "../support/real-etcd.js";
-import { ends, etcdctl } from "./operator.js";
+import { realEtcd, type RealEtcd } from "../support/real-etcd.ts";
+import { ends, etcdctl } from "./operator.ts";
 
 let etcd: RealEtcd;
 const below = (prefix: string): Promise<string> => etcdctl(etcd, `get --prefix ${prefix}`);

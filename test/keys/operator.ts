@@ -1,8 +1,8 @@
 /** Commands on one real etcd without a cluster file, and what etcdctl then reads. */
 import { expect } from "vitest";
-import { quorate } from "../cli/memory-terminal.js";
-import { etcdFolder } from "../support/etcd-binaries.js";
-import type { RealEtcd } from "../support/real-etcd.js";
+import { quorate } from "../cli/memory-terminal.ts";
+import { etcdFolder } from "../support/etcd-binaries.ts";
+import type { RealEtcd } from "../support/real-etcd.ts";
 
 /** @returns all output, with single spaces */
 export async function ends(etcd: RealEtcd, expected: number, line: string): Promise<string> {

@@ -1,11 +1,11 @@
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
-import { EtcdError } from "../../src/adapters/etcd/cluster.js";
-import type { Kv } from "../../src/adapters/etcd/keys/api.js";
-import { bytesOf, prefixRange } from "../../src/adapters/etcd/keys/bytes.js";
-import { KeyValue, type KeyValue as Stored } from "../../src/adapters/etcd/proto/kv.js";
-import { RangeResponse } from "../../src/adapters/etcd/proto/rpc.js";
-import { keyPages } from "../../src/data/keys/key-pages.js";
+import { EtcdError } from "../../src/adapters/etcd/cluster.ts";
+import type { Kv } from "../../src/adapters/etcd/keys/api.ts";
+import { bytesOf, prefixRange } from "../../src/adapters/etcd/keys/bytes.ts";
+import { KeyValue, type KeyValue as Stored } from "../../src/adapters/etcd/proto/kv.ts";
+import { RangeResponse } from "../../src/adapters/etcd/proto/rpc.ts";
+import { keyPages } from "../../src/data/keys/key-pages.ts";
 
 const textOf = (bytes: Uint8Array) => Buffer.from(bytes).toString("latin1");
 

@@ -1,7 +1,7 @@
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
-import type { Place } from "../../src/adapters/etcd/database/key-index.js";
-import { PlaceIndex } from "../../src/data/keys/place-index.js";
+import type { Place } from "../../src/adapters/etcd/database/key-index.ts";
+import { PlaceIndex } from "../../src/data/keys/place-index.ts";
 
 const files = [{ read: () => Buffer.of(0) }, { read: () => Buffer.of(1) }];
 

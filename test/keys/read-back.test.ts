@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
-import { EtcdError } from "../../src/adapters/etcd/cluster.js";
-import type { Kv } from "../../src/adapters/etcd/keys/api.js";
-import { readKeys } from "../../src/adapters/etcd/keys/read-keys.js";
-import { grpcStatus } from "../../src/adapters/etcd/transport/status.js";
+import { EtcdError } from "../../src/adapters/etcd/cluster.ts";
+import type { Kv } from "../../src/adapters/etcd/keys/api.ts";
+import { readKeys } from "../../src/adapters/etcd/keys/read-keys.ts";
+import { grpcStatus } from "../../src/adapters/etcd/transport/status.ts";
 
 test("a page that is too large for one answer is read key by key, and does not count against the member", async () => {
   const limits: unknown[] = [];

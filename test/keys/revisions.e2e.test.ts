@@ -3,9 +3,9 @@ import { execFileSync } from "node:child_process";
 import { rmSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { etcdFolder } from "../support/etcd-binaries.js";
-import { realEtcd, type RealEtcd } from "../support/real-etcd.js";
-import { ends, etcdctl } from "./operator.js";
+import { etcdFolder } from "../support/etcd-binaries.ts";
+import { realEtcd, type RealEtcd } from "../support/real-etcd.ts";
+import { ends, etcdctl } from "./operator.ts";
 
 let etcd: RealEtcd;
 const valueOf = (key: string): Promise<string> => etcdctl(etcd, `get ${key} --print-value-only`);

@@ -2,13 +2,13 @@ import { mkdirSync } from "node:fs";
 import { join } from "node:path";
 import { Readable } from "node:stream";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
-import { saveHistory } from "../../src/adapters/records/saved-histories.js";
-import { roomIn } from "../../src/base/files/free-space.js";
-import { demandScratchRoom } from "../../src/data/backup/scratch-room.js";
-import { withExportedKeys } from "../../src/data/keys/read-export.js";
-import { copyLog } from "../../src/data/upgrade/copy-log.js";
-import { copyOfMember } from "../../src/data/upgrade/room.js";
-import { smallDisk, type SmallDisk } from "../support/small-disk.js";
+import { saveHistory } from "../../src/adapters/records/saved-histories.ts";
+import { roomIn } from "../../src/base/files/free-space.ts";
+import { demandScratchRoom } from "../../src/data/backup/scratch-room.ts";
+import { withExportedKeys } from "../../src/data/keys/read-export.ts";
+import { copyLog } from "../../src/data/upgrade/copy-log.ts";
+import { copyOfMember } from "../../src/data/upgrade/room.ts";
+import { smallDisk, type SmallDisk } from "../support/small-disk.ts";
 
 const diskBytes = 409_600;
 /** A Raft request that puts 1 MiB under the key "k". */

@@ -1,12 +1,12 @@
 import * as fc from "fast-check";
 import { expect, it } from "vitest";
-import { Lag } from "../../src/data/archive/lag.js";
-import { parseMoment } from "../../src/cli/moment-options.js";
-import { keyDeviations } from "../../src/engine/conformance/upkeep.js";
-import { keyDifferences } from "../../src/data/keys/differences.js";
-import { keyText, parseKey } from "../../src/data/keys/key-text.js";
-import { withExportedKeys } from "../../src/data/keys/read-export.js";
-import { printable } from "../../src/render/printable.js";
+import { Lag } from "../../src/data/archive/lag.ts";
+import { parseMoment } from "../../src/cli/moment-options.ts";
+import { keyDeviations } from "../../src/engine/conformance/upkeep.ts";
+import { keyDifferences } from "../../src/data/keys/differences.ts";
+import { keyText, parseKey } from "../../src/data/keys/key-text.ts";
+import { withExportedKeys } from "../../src/data/keys/read-export.ts";
+import { printable } from "../../src/render/printable.ts";
 
 it("every key has a text that is safe for a terminal and reads back", async () => {
   const texts = fc.oneof(fc.string({ unit: "binary" }), fc.constant("\\x41")).map((text) => Buffer.from(text));

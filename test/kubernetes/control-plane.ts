@@ -5,8 +5,8 @@ import { mkdirSync, openSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { text } from "node:stream/consumers";
 import { setTimeout as sleep } from "node:timers/promises";
-import { clients, launchApiServer } from "../recovery/real-clients.js";
-import { realEtcd } from "../support/real-etcd.js";
+import { clients, launchApiServer } from "../recovery/real-clients.ts";
+import { realEtcd } from "../support/real-etcd.ts";
 
 export type ControlPlane = Awaited<ReturnType<typeof startControlPlane>>;
 

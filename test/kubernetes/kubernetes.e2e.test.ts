@@ -2,16 +2,16 @@
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { decodeObject } from "../../src/data/kubernetes/decode/decode-object.js";
-import { parseJson, stringifyJson, textAt } from "../../src/data/kubernetes/json.js";
-import { listObjects } from "../../src/data/kubernetes/list-objects.js";
-import { openSnapshot } from "../../src/jobs/open-snapshot.js";
-import { quorate, type Said } from "../cli/memory-terminal.js";
-import { demandDescribed } from "../cli/output.js";
-import { needClients } from "../recovery/real-clients.js";
-import { etcdFolder } from "../support/etcd-binaries.js";
-import { eventually, startControlPlane, type ControlPlane } from "./control-plane.js";
-import { deployment, manifest, namespace, service, type Manifest } from "./manifests.js";
+import { decodeObject } from "../../src/data/kubernetes/decode/decode-object.ts";
+import { parseJson, stringifyJson, textAt } from "../../src/data/kubernetes/json.ts";
+import { listObjects } from "../../src/data/kubernetes/list-objects.ts";
+import { openSnapshot } from "../../src/jobs/open-snapshot.ts";
+import { quorate, type Said } from "../cli/memory-terminal.ts";
+import { demandDescribed } from "../cli/output.ts";
+import { needClients } from "../recovery/real-clients.ts";
+import { etcdFolder } from "../support/etcd-binaries.ts";
+import { eventually, startControlPlane, type ControlPlane } from "./control-plane.ts";
+import { deployment, manifest, namespace, service, type Manifest } from "./manifests.ts";
 
 needClients();
 let plane: ControlPlane;

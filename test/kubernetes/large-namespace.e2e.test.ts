@@ -1,12 +1,12 @@
 /** What the real API server, its controllers and a resumed watch make of a restored namespace of 1,000 objects. */
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { quorate, type Said } from "../cli/memory-terminal.js";
-import { needClients } from "../recovery/real-clients.js";
-import { etcdFolder } from "../support/etcd-binaries.js";
-import { eventually, startControlPlane, type ControlPlane } from "./control-plane.js";
-import { manifest, namespace, type Manifest } from "./manifests.js";
-import { namesAddedSince } from "./resumed-watch.js";
+import { quorate, type Said } from "../cli/memory-terminal.ts";
+import { needClients } from "../recovery/real-clients.ts";
+import { etcdFolder } from "../support/etcd-binaries.ts";
+import { eventually, startControlPlane, type ControlPlane } from "./control-plane.ts";
+import { manifest, namespace, type Manifest } from "./manifests.ts";
+import { namesAddedSince } from "./resumed-watch.ts";
 
 needClients();
 let plane: ControlPlane;

@@ -1,15 +1,15 @@
 /** Plans of restores for states that are slow to reach with a real control plane. */
 import { expect, test } from "vitest";
-import { KeyValue } from "../../src/adapters/etcd/proto/kv.js";
-import type { KeySet } from "../../src/data/keys/key-set.js";
-import { decodeObject } from "../../src/data/kubernetes/decode/decode-object.js";
-import { editedValue, type Edit } from "../../src/data/kubernetes/decode/edit-value.js";
-import { listAt, textAt, valueAt } from "../../src/data/kubernetes/json.js";
-import { planNamespace, type NamespaceChoice } from "../../src/data/kubernetes/restore/plan-namespace.js";
-import { addressNumber, addressText, freeIn, rangeOf } from "../../src/data/kubernetes/restore/ranges.js";
-import { quorate } from "../cli/memory-terminal.js";
-import { stored } from "./captured.js";
-import { manifest, type Manifest } from "./manifests.js";
+import { KeyValue } from "../../src/adapters/etcd/proto/kv.ts";
+import type { KeySet } from "../../src/data/keys/key-set.ts";
+import { decodeObject } from "../../src/data/kubernetes/decode/decode-object.ts";
+import { editedValue, type Edit } from "../../src/data/kubernetes/decode/edit-value.ts";
+import { listAt, textAt, valueAt } from "../../src/data/kubernetes/json.ts";
+import { planNamespace, type NamespaceChoice } from "../../src/data/kubernetes/restore/plan-namespace.ts";
+import { addressNumber, addressText, freeIn, rangeOf } from "../../src/data/kubernetes/restore/ranges.ts";
+import { quorate } from "../cli/memory-terminal.ts";
+import { stored } from "./captured.ts";
+import { manifest, type Manifest } from "./manifests.ts";
 
 type Values = ReadonlyMap<string, Uint8Array>;
 

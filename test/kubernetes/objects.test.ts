@@ -4,12 +4,12 @@ import { join } from "node:path";
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { parse } from "yaml";
-import { decodeObject } from "../../src/data/kubernetes/decode/decode-object.js";
-import { quorate, type Said } from "../cli/memory-terminal.js";
-import { demandDescribed } from "../cli/output.js";
-import { databaseOf, withDigest, type Write } from "../files/sample-database.js";
-import { testFolder } from "../pki/test-folder.js";
-import { later, served, stored } from "./captured.js";
+import { decodeObject } from "../../src/data/kubernetes/decode/decode-object.ts";
+import { quorate, type Said } from "../cli/memory-terminal.ts";
+import { demandDescribed } from "../cli/output.ts";
+import { databaseOf, withDigest, type Write } from "../files/sample-database.ts";
+import { testFolder } from "../pki/test-folder.ts";
+import { later, served, stored } from "./captured.ts";
 
 const deployment = "/registry/deployments/shop/web";
 const secret = "/registry/secrets/shop/login";

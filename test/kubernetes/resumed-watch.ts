@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { get } from "node:https";
 import { createInterface } from "node:readline";
-import type { ControlPlane } from "./control-plane.js";
+import type { ControlPlane } from "./control-plane.ts";
 
 const eventsPerConnection = 7;
 

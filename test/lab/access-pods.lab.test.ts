@@ -1,10 +1,10 @@
 /** The helper pods of one command, on a real node. */
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
-import { needClients } from "../recovery/real-clients.js";
-import { said, Scene } from "./anywhere.js";
-import { createPodsLab, type PodPlace } from "./by-pods.js";
-import { project } from "./folders.js";
+import { needClients } from "../recovery/real-clients.ts";
+import { said, Scene } from "./anywhere.ts";
+import { createPodsLab, type PodPlace } from "./by-pods.ts";
+import { project } from "./folders.ts";
 
 needClients();
 const site = await createPodsLab();

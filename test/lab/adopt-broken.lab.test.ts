@@ -2,16 +2,16 @@
 import { appendFile, readFile, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { Scene } from "../disasters/scene.js";
-import { opensslCa, opensslLeaf } from "../pki/openssl.js";
-import { recover } from "../recovery/lab-scene.js";
-import { trust } from "./adopt-each.js";
-import { tutorialCertificates, type TutorialFiles } from "./by-hand.js";
-import { buildByRow, type Row } from "./by-row.js";
-import { until, type Ended } from "./execute.js";
-import type { LabHost } from "./host.js";
-import { createLab } from "./lab.js";
-import { Operator, said } from "./operator.js";
+import { Scene } from "../disasters/scene.ts";
+import { opensslCa, opensslLeaf } from "../pki/openssl.ts";
+import { recover } from "../recovery/lab-scene.ts";
+import { trust } from "./adopt-each.ts";
+import { tutorialCertificates, type TutorialFiles } from "./by-hand.ts";
+import { buildByRow, type Row } from "./by-row.ts";
+import { until, type Ended } from "./execute.ts";
+import type { LabHost } from "./host.ts";
+import { createLab } from "./lab.ts";
+import { Operator, said } from "./operator.ts";
 
 let scene: Scene;
 let files: TutorialFiles;

@@ -3,11 +3,11 @@ import { once } from "node:events";
 import { readFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { trust } from "./adopt-each.js";
-import { buildByTutorial, tutorialCertificates } from "./by-hand.js";
-import { nothingToDo } from "./change.js";
-import { createLab, type Lab } from "./lab.js";
-import { Operator, said } from "./operator.js";
+import { trust } from "./adopt-each.ts";
+import { buildByTutorial, tutorialCertificates } from "./by-hand.ts";
+import { nothingToDo } from "./change.ts";
+import { createLab, type Lab } from "./lab.ts";
+import { Operator, said } from "./operator.ts";
 
 let lab: Lab;
 let operator: Operator;

@@ -3,14 +3,14 @@
  */
 import { rm, writeFile } from "node:fs/promises";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { trust } from "./adopt-each.js";
-import { tutorialCertificates, type TutorialFiles } from "./by-hand.js";
-import { buildByKubelet } from "./by-kubelet.js";
-import { buildByRow, type Row } from "./by-row.js";
-import { containers, rows, staticPods } from "./rows.js";
-import { needClients } from "../recovery/real-clients.js";
-import { createLab, type Lab } from "./lab.js";
-import { Operator, said } from "./operator.js";
+import { trust } from "./adopt-each.ts";
+import { tutorialCertificates, type TutorialFiles } from "./by-hand.ts";
+import { buildByKubelet } from "./by-kubelet.ts";
+import { buildByRow, type Row } from "./by-row.ts";
+import { containers, rows, staticPods } from "./rows.ts";
+import { needClients } from "../recovery/real-clients.ts";
+import { createLab, type Lab } from "./lab.ts";
+import { Operator, said } from "./operator.ts";
 
 const byRow =
   (row: Row) =>

@@ -1,17 +1,17 @@
 /** A disaster comes before quorate has changed anything: the members still have the units that they were built with. */
 import { appendFile, rm } from "node:fs/promises";
 import { expect, onTestFinished, test } from "vitest";
-import { debian } from "../adopt/layouts.js";
-import { Scene } from "../disasters/scene.js";
-import { backUp } from "../disasters/restoring.js";
-import { recover } from "../recovery/lab-scene.js";
-import { oneOf } from "../support/matrix.js";
-import { trust } from "./adopt-each.js";
-import { buildByTutorial, tutorialCertificates } from "./by-hand.js";
-import { buildByLayout } from "./by-layout.js";
-import { buildByRow, type Row } from "./by-row.js";
-import { createLab } from "./lab.js";
-import { Operator } from "./operator.js";
+import { debian } from "../adopt/layouts.ts";
+import { Scene } from "../disasters/scene.ts";
+import { backUp } from "../disasters/restoring.ts";
+import { recover } from "../recovery/lab-scene.ts";
+import { oneOf } from "../support/matrix.ts";
+import { trust } from "./adopt-each.ts";
+import { buildByTutorial, tutorialCertificates } from "./by-hand.ts";
+import { buildByLayout } from "./by-layout.ts";
+import { buildByRow, type Row } from "./by-row.ts";
+import { createLab } from "./lab.ts";
+import { Operator } from "./operator.ts";
 
 const byRow =
   (row: Row) =>

@@ -1,10 +1,10 @@
 /** Adopted members that differ from the cluster file, at the adoption or later. */
 import { appendFile, rm } from "node:fs/promises";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { tutorialCertificates } from "./by-hand.js";
-import { buildByRow, type Row } from "./by-row.js";
-import { createLab, type Lab } from "./lab.js";
-import { Operator, said } from "./operator.js";
+import { tutorialCertificates } from "./by-hand.ts";
+import { buildByRow, type Row } from "./by-row.ts";
+import { createLab, type Lab } from "./lab.ts";
+import { Operator, said } from "./operator.ts";
 
 /** etcd runs as root on files of another user, with a second client port. */
 const row: Row = {

@@ -5,13 +5,13 @@
 import { readFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { explores } from "../support/matrix.js";
-import { archivesOf } from "./archives.js";
-import { tutorialCertificates } from "./by-hand.js";
-import { buildByRow, type Row } from "./by-row.js";
-import { nothingToDo, underLoad } from "./change.js";
-import { createLab, tutorialHosts, type Lab } from "./lab.js";
-import { Operator, said } from "./operator.js";
+import { explores } from "../support/matrix.ts";
+import { archivesOf } from "./archives.ts";
+import { tutorialCertificates } from "./by-hand.ts";
+import { buildByRow, type Row } from "./by-row.ts";
+import { nothingToDo, underLoad } from "./change.ts";
+import { createLab, tutorialHosts, type Lab } from "./lab.ts";
+import { Operator, said } from "./operator.ts";
 
 export const trust = ["--cacert", "ca.pem", "--cert", "etcd.pem", "--key", "etcd-key.pem"];
 

@@ -2,13 +2,13 @@
 import { copyFile, readFile, rm, writeFile } from "node:fs/promises";
 import { basename, join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { adoptEach, trust } from "./adopt-each.js";
-import { tutorialCertificates } from "./by-hand.js";
-import { buildByRow } from "./by-row.js";
-import { settings, twoClusters } from "./rows.js";
-import type { Ended } from "./execute.js";
-import { createLab, type Lab } from "./lab.js";
-import { Operator, said } from "./operator.js";
+import { adoptEach, trust } from "./adopt-each.ts";
+import { tutorialCertificates } from "./by-hand.ts";
+import { buildByRow } from "./by-row.ts";
+import { settings, twoClusters } from "./rows.ts";
+import type { Ended } from "./execute.ts";
+import { createLab, type Lab } from "./lab.ts";
+import { Operator, said } from "./operator.ts";
 
 adoptEach(settings);
 

@@ -1,5 +1,5 @@
 /** Members with data and WAL directories in different locations. */
-import { adoptEach } from "./adopt-each.js";
-import { places } from "./rows.js";
+import { adoptEach } from "./adopt-each.ts";
+import { places } from "./rows.ts";
 
 adoptEach(places, "everything below `/opt/etcd` (`bin`, `cfg`, `data`, `ssl`)");

@@ -1,5 +1,5 @@
 /** Members that are started in different ways. */
-import { adoptEach } from "./adopt-each.js";
-import { starts } from "./rows.js";
+import { adoptEach } from "./adopt-each.ts";
+import { starts } from "./rows.ts";
 
 adoptEach(starts);

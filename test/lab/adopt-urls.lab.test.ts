@@ -1,5 +1,5 @@
 /** Members that are reached in different ways. */
-import { adoptEach } from "./adopt-each.js";
-import { urls } from "./rows.js";
+import { adoptEach } from "./adopt-each.ts";
+import { urls } from "./rows.ts";
 
 adoptEach(urls);

@@ -2,14 +2,14 @@
 import { readFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { debian, etcdadm } from "../adopt/layouts.js";
-import { archivesOf } from "./archives.js";
-import { buildByKubespray, buildByTutorial, memberCertificate, tutorialCertificates } from "./by-hand.js";
-import { buildByLayout } from "./by-layout.js";
-import { members, underLoad } from "./change.js";
-import { Guide } from "./guide.js";
-import { createLab, type Lab } from "./lab.js";
-import { healthLine, Operator, said } from "./operator.js";
+import { debian, etcdadm } from "../adopt/layouts.ts";
+import { archivesOf } from "./archives.ts";
+import { buildByKubespray, buildByTutorial, memberCertificate, tutorialCertificates } from "./by-hand.ts";
+import { buildByLayout } from "./by-layout.ts";
+import { members, underLoad } from "./change.ts";
+import { Guide } from "./guide.ts";
+import { createLab, type Lab } from "./lab.ts";
+import { healthLine, Operator, said } from "./operator.ts";
 
 /** A lab, and an operator without a cluster file. */
 async function withoutFile(of?: Parameters<typeof Operator.of>[1]): Promise<{ lab: Lab; operator: Operator }> {

@@ -1,15 +1,15 @@
 /** Every member loses its data. doctor advises a restore, which finds the backup without being told where it is. */
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { needClients } from "../recovery/real-clients.js";
-import { expectWhole } from "../truth/catalogue/checks.js";
-import { putKeys } from "../truth/catalogue/etcdctl.js";
-import { harm, harms } from "../truth/catalogue/harms.js";
-import { said, Scene } from "./anywhere.js";
-import { createDockerLab, type DockerLab } from "./by-docker.js";
-import { slowlyUntil } from "./place.js";
-import { SetUpCluster } from "./set-ups/cluster.js";
-import { tutorial } from "./set-ups/on-hosts.js";
-import { Shell } from "./set-ups/shell.js";
+import { needClients } from "../recovery/real-clients.ts";
+import { expectWhole } from "../truth/catalogue/checks.ts";
+import { putKeys } from "../truth/catalogue/etcdctl.ts";
+import { harm, harms } from "../truth/catalogue/harms.ts";
+import { said, Scene } from "./anywhere.ts";
+import { createDockerLab, type DockerLab } from "./by-docker.ts";
+import { slowlyUntil } from "./place.ts";
+import { SetUpCluster } from "./set-ups/cluster.ts";
+import { tutorial } from "./set-ups/on-hosts.ts";
+import { Shell } from "./set-ups/shell.ts";
 
 needClients();
 

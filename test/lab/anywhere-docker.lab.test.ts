@@ -1,8 +1,8 @@
 /** Members in Docker and Compose. Three are reached on their own host, and a single one through ssh. */
 import { afterAll } from "vitest";
-import { needClients } from "../recovery/real-clients.js";
-import { plain, repairsIn, secured } from "./anywhere.js";
-import { createDockerLab } from "./by-docker.js";
+import { needClients } from "../recovery/real-clients.ts";
+import { plain, repairsIn, secured } from "./anywhere.ts";
+import { createDockerLab } from "./by-docker.ts";
 
 needClients();
 const site = await createDockerLab();

@@ -1,10 +1,10 @@
 /** quorate on the member's own machine, without a file, a flag or SSH. etcdctl judges. The tests build on each other. */
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { tutorialCertificates } from "./by-hand.js";
-import { buildByRow } from "./by-row.js";
-import { until } from "./execute.js";
-import { createLab, type Lab } from "./lab.js";
-import { OnTheHost, programs, shred } from "./on-the-host.js";
+import { tutorialCertificates } from "./by-hand.ts";
+import { buildByRow } from "./by-row.ts";
+import { until } from "./execute.ts";
+import { createLab, type Lab } from "./lab.ts";
+import { OnTheHost, programs, shred } from "./on-the-host.ts";
 
 let lab: Lab;
 let here: OnTheHost;

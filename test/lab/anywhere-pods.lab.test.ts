@@ -1,8 +1,8 @@
 /** Members in the pods of a StatefulSet, on a real node. */
 import { afterAll } from "vitest";
-import { needClients } from "../recovery/real-clients.js";
-import { plain, repairsIn, secured } from "./anywhere.js";
-import { createPodsLab } from "./by-pods.js";
+import { needClients } from "../recovery/real-clients.ts";
+import { plain, repairsIn, secured } from "./anywhere.ts";
+import { createPodsLab } from "./by-pods.ts";
 
 needClients();
 const site = await createPodsLab();

@@ -1,8 +1,8 @@
 /** The faults that `doctor --fix` meets in containers and pods alike. etcdctl judges. The tests build on each other. */
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { bySeed, explores } from "../support/matrix.js";
-import type { Ended } from "./execute.js";
-import type { Place, PlaceOptions } from "./place.js";
+import { bySeed, explores } from "../support/matrix.ts";
+import type { Ended } from "./execute.ts";
+import type { Place, PlaceOptions } from "./place.ts";
 
 export const password = "correct-horse-7";
 const quotaBytes = 4 << 20;

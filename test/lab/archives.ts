@@ -2,9 +2,9 @@
 import { existsSync } from "node:fs";
 import { mkdir, rename } from "node:fs/promises";
 import { dirname, basename, join } from "node:path";
-import { etcdFolder } from "../support/etcd-binaries.js";
-import { must } from "./execute.js";
-import { labFolder } from "./folders.js";
+import { etcdFolder } from "../support/etcd-binaries.ts";
+import { must } from "./execute.ts";
+import { labFolder } from "./folders.ts";
 
 /**
  * Builds archives with the layout of the official ones from the tests' binaries, once. Their names differ from the

@@ -2,11 +2,11 @@
 import { mkdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { underLoad } from "./change.js";
-import type { Ended } from "./execute.js";
-import { Guide } from "./guide.js";
-import { createLab, type Lab } from "./lab.js";
-import { Operator, said } from "./operator.js";
+import { underLoad } from "./change.ts";
+import type { Ended } from "./execute.ts";
+import { Guide } from "./guide.ts";
+import { createLab, type Lab } from "./lab.ts";
+import { Operator, said } from "./operator.ts";
 
 describe("authentication under client load", () => {
   const guide = new Guide("clients", "Users and roles");

@@ -14,16 +14,16 @@ import {
 } from "node:fs";
 import { join } from "node:path";
 import { afterAll, expect, onTestFinished, test, vi } from "vitest";
-import { openWorld } from "../../src/world/open.js";
-import { BackupSite } from "../backup/site.js";
-import { putBackup, storeWith } from "../backup/stores.js";
-import { eventually, startMonitor } from "../monitor/started.js";
-import { etcdFolder } from "../support/etcd-binaries.js";
-import { needProgram } from "../support/programs.js";
-import { startS3Server } from "../vault/s3-server.js";
-import { project } from "./folders.js";
-import { createLab, tutorialHosts } from "./lab.js";
-import { inside } from "./network.js";
+import { openWorld } from "../../src/world/open.ts";
+import { BackupSite } from "../backup/site.ts";
+import { putBackup, storeWith } from "../backup/stores.ts";
+import { eventually, startMonitor } from "../monitor/started.ts";
+import { etcdFolder } from "../support/etcd-binaries.ts";
+import { needProgram } from "../support/programs.ts";
+import { startS3Server } from "../vault/s3-server.ts";
+import { project } from "./folders.ts";
+import { createLab, tutorialHosts } from "./lab.ts";
+import { inside } from "./network.ts";
 
 const s3 = await startS3Server();
 const lab = await createLab({ hosts: tutorialHosts.slice(0, 1) });

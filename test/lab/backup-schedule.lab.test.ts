@@ -2,11 +2,11 @@
 import { mkdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
-import type { BackupState } from "../../src/index.js";
-import { until } from "./execute.js";
-import { createLab, tutorialHosts } from "./lab.js";
-import { installQuorate } from "./operator-machine.js";
-import { said } from "./operator.js";
+import type { BackupState } from "../../src/index.ts";
+import { until } from "./execute.ts";
+import { createLab, tutorialHosts } from "./lab.ts";
+import { installQuorate } from "./operator-machine.ts";
+import { said } from "./operator.ts";
 
 const lab = await createLab({ hosts: tutorialHosts.slice(0, 1) });
 afterAll(() => lab.destroy());

@@ -1,10 +1,10 @@
 import { readFile, writeFile } from "node:fs/promises";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
-import type { Ended } from "./execute.js";
-import { fillDisk, heal, mendDisk, noExec, partition, readOnly } from "./faults.js";
-import { createLab, type Lab } from "./lab.js";
-import { healthLine, Operator, said } from "./operator.js";
-import { snapshot } from "./snapshot.js";
+import type { Ended } from "./execute.ts";
+import { fillDisk, heal, mendDisk, noExec, partition, readOnly } from "./faults.ts";
+import { createLab, type Lab } from "./lab.ts";
+import { healthLine, Operator, said } from "./operator.ts";
+import { snapshot } from "./snapshot.ts";
 
 describe("the first `up`", () => {
   let lab: Lab;

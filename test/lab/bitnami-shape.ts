@@ -3,13 +3,13 @@ import { createHash, generateKeyPairSync } from "node:crypto";
 import { mkdtempSync } from "node:fs";
 import { mkdir, rename, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { bitnamiSet, certificates, type ChartValues } from "../migrate/chart.js";
-import { testAuthority } from "../support/test-certificates.js";
-import { PodPlace, type PodOptions, type PodsLab } from "./by-pods.js";
-import type { Ended } from "./execute.js";
-import { imageLoader, type Image } from "./images.js";
-import { quoted } from "./place.js";
-import { chartScripts, etcdWithShell, hookDirectory } from "./pod-shapes.js";
+import { bitnamiSet, certificates, type ChartValues } from "../migrate/chart.ts";
+import { testAuthority } from "../support/test-certificates.ts";
+import { PodPlace, type PodOptions, type PodsLab } from "./by-pods.ts";
+import type { Ended } from "./execute.ts";
+import { imageLoader, type Image } from "./images.ts";
+import { quoted } from "./place.ts";
+import { chartScripts, etcdWithShell, hookDirectory } from "./pod-shapes.ts";
 
 const asRoot = `flags=
 [ -z "$ETCD_ROOT_PASSWORD" ] || flags="--user=root:$ETCD_ROOT_PASSWORD"

@@ -2,10 +2,10 @@
 import { appendFile, mkdir, readFile, writeFile } from "node:fs/promises";
 import { isIP } from "node:net";
 import { join } from "node:path";
-import { etcdFolder } from "../support/etcd-binaries.js";
-import { must } from "./execute.js";
-import type { LabHost } from "./host.js";
-import type { Lab } from "./lab.js";
+import { etcdFolder } from "../support/etcd-binaries.ts";
+import { must } from "./execute.ts";
+import type { LabHost } from "./host.ts";
+import type { Lab } from "./lab.ts";
 
 /** Files that the operator created: the CA with its key, and the certificate and key that all members share. */
 export interface TutorialFiles {

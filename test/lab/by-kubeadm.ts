@@ -1,10 +1,10 @@
 /** A lab whose hosts are the control-plane nodes of a kubeadm cluster. */
-import { needClients } from "../recovery/real-clients.js";
-import { until, type Ended, type ExecuteOptions } from "./execute.js";
-import type { LabHost } from "./host.js";
-import { createInstalledLab } from "./kept-disks.js";
-import { initNode, joinNode, prepareNode } from "./kubeadm-install.js";
-import type { Lab, LabOptions } from "./lab.js";
+import { needClients } from "../recovery/real-clients.ts";
+import { until, type Ended, type ExecuteOptions } from "./execute.ts";
+import type { LabHost } from "./host.ts";
+import { createInstalledLab } from "./kept-disks.ts";
+import { initNode, joinNode, prepareNode } from "./kubeadm-install.ts";
+import type { Lab, LabOptions } from "./lab.ts";
 
 /** Resolves when the API server of every node is ready. */
 export async function createKubeadmLab(etcd = "3.5.30", hosts?: LabOptions["hosts"]): Promise<Lab> {

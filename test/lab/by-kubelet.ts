@@ -1,12 +1,12 @@
 /** Builds clusters in static pods, as kubeadm does, with a real kubelet. */
 import { copyFile, mkdir, readFile, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
-import { kubeadmPod } from "../adopt/layouts.js";
-import { kubeletProgram } from "../recovery/real-clients.js";
-import { etcdFolder } from "../support/etcd-binaries.js";
-import type { TutorialFiles } from "./by-hand.js";
-import { project } from "./folders.js";
-import type { Lab } from "./lab.js";
+import { kubeadmPod } from "../adopt/layouts.ts";
+import { kubeletProgram } from "../recovery/real-clients.ts";
+import { etcdFolder } from "../support/etcd-binaries.ts";
+import type { TutorialFiles } from "./by-hand.ts";
+import { project } from "./folders.ts";
+import type { Lab } from "./lab.ts";
 
 /** All members share one certificate. Resolves when all are started. */
 export async function buildByKubelet(lab: Lab, files: TutorialFiles, etcd: string): Promise<void> {

@@ -1,11 +1,11 @@
 /** Builds clusters with well-known layouts on real hosts, from the same files that the unit tests read. */
 import { copyFile, mkdir, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
-import type { Certificates } from "../adopt/layouts.js";
-import type { ForeignHost } from "../adopt/foreign-world.js";
-import { etcdFolder } from "../support/etcd-binaries.js";
-import type { LabHost } from "./host.js";
-import type { Lab } from "./lab.js";
+import type { Certificates } from "../adopt/layouts.ts";
+import type { ForeignHost } from "../adopt/foreign-world.ts";
+import { etcdFolder } from "../support/etcd-binaries.ts";
+import type { LabHost } from "./host.ts";
+import type { Lab } from "./lab.ts";
 
 export interface Layout {
   readonly hosts: (certificates: Certificates) => readonly ForeignHost[];

@@ -1,8 +1,8 @@
 /** Members as Debian's package runs them, with their settings in /etc/default/etcd. */
 import { join } from "node:path";
-import { etcdFolder } from "../support/etcd-binaries.js";
-import { must } from "./execute.js";
-import type { LabHost } from "./host.js";
+import { etcdFolder } from "../support/etcd-binaries.ts";
+import { must } from "./execute.ts";
+import type { LabHost } from "./host.ts";
 
 const unit = `[Service]
 Environment=ETCD_NAME=%H

@@ -1,19 +1,19 @@
 /** One real Kubernetes node with a pod network, kube-proxy and CoreDNS, and etcd on it as StatefulSets. */
-import { etcdFolder } from "../support/etcd-binaries.js";
+import { etcdFolder } from "../support/etcd-binaries.ts";
 import { copyFile, readFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
-import { clients, needClients } from "../recovery/real-clients.js";
-import { untilApiReady } from "./by-kubeadm.js";
-import { must, type Ended, type ExecuteOptions } from "./execute.js";
-import { project } from "./folders.js";
-import type { LabHost } from "./host.js";
-import { busyboxImage, coreDnsImage, etcdImage, imageLoader, type Image } from "./images.js";
-import { createInstalledLab } from "./kept-disks.js";
-import type { Lab } from "./lab.js";
-import { inside, namespaceOf } from "./network.js";
-import { Place, quoted, tlsPath, volumePath, type PlaceOptions } from "./place.js";
-import { chartScripts, etcdWithShell, hookDirectory, waitingScript } from "./pod-shapes.js";
-import { podsNode } from "./pods-node.js";
+import { clients, needClients } from "../recovery/real-clients.ts";
+import { untilApiReady } from "./by-kubeadm.ts";
+import { must, type Ended, type ExecuteOptions } from "./execute.ts";
+import { project } from "./folders.ts";
+import type { LabHost } from "./host.ts";
+import { busyboxImage, coreDnsImage, etcdImage, imageLoader, type Image } from "./images.ts";
+import { createInstalledLab } from "./kept-disks.ts";
+import type { Lab } from "./lab.ts";
+import { inside, namespaceOf } from "./network.ts";
+import { Place, quoted, tlsPath, volumePath, type PlaceOptions } from "./place.ts";
+import { chartScripts, etcdWithShell, hookDirectory, waitingScript } from "./pod-shapes.ts";
+import { podsNode } from "./pods-node.ts";
 
 export interface PodOptions extends PlaceOptions {
   /** `podManagementPolicy: OrderedReady`, and not `Parallel`. A pod is then ready when its peer port is open. */

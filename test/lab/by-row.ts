@@ -1,11 +1,11 @@
 /** Builds clusters as people do with a systemd unit that they wrote. Each row is one common variation. */
 import { mkdir } from "node:fs/promises";
 import { dirname, join } from "node:path";
-import { etcdFolder } from "../support/etcd-binaries.js";
-import type { TutorialFiles } from "./by-hand.js";
-import { must, until } from "./execute.js";
-import type { LabHost } from "./host.js";
-import type { Lab, LabOptions } from "./lab.js";
+import { etcdFolder } from "../support/etcd-binaries.ts";
+import type { TutorialFiles } from "./by-hand.ts";
+import { must, until } from "./execute.ts";
+import type { LabHost } from "./host.ts";
+import type { Lab, LabOptions } from "./lab.ts";
 
 export interface Row {
   /** Keys of the cluster file that describe the variation. */

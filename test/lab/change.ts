@@ -1,11 +1,11 @@
 /** Changes a running cluster while ordinary clients send requests to all members in turn. */
 import { expect } from "vitest";
-import { verdictLine } from "../workload/verdict-line.js";
-import type { Verdict } from "../../src/jobs/drill/verdict.js";
-import type { ProcessOptions } from "../workload/process.js";
-import { startLabClients } from "../workload/lab-clients.js";
-import type { GuideAction } from "./guide.js";
-import { said, type Operator } from "./operator.js";
+import { verdictLine } from "../workload/verdict-line.ts";
+import type { Verdict } from "../../src/jobs/drill/verdict.ts";
+import type { ProcessOptions } from "../workload/process.ts";
+import { startLabClients } from "../workload/lab-clients.ts";
+import type { GuideAction } from "./guide.ts";
+import { said, type Operator } from "./operator.ts";
 
 /** Milliseconds of load without a change: before the change, and at most after it. */
 const [before, mostAfter] = [1_000, 5_000];

@@ -1,11 +1,11 @@
 /** All hosts get new addresses at once, and quorate is killed during the change. */
 import { readFile, writeFile } from "node:fs/promises";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { nothingToDo, voters } from "./change.js";
-import { must } from "./execute.js";
-import { createLab, tutorialHosts, type Lab } from "./lab.js";
-import { namespaceOf } from "./network.js";
-import { Operator, said } from "./operator.js";
+import { nothingToDo, voters } from "./change.ts";
+import { must } from "./execute.ts";
+import { createLab, tutorialHosts, type Lab } from "./lab.ts";
+import { namespaceOf } from "./network.ts";
+import { Operator, said } from "./operator.ts";
 
 /** A new address in the same subnet, because the lab's router has no other routes. */
 const moved = (address: string): string => address.replace(/\d+$/, (last) => String(Number(last) + 100));

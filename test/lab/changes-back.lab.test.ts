@@ -1,11 +1,11 @@
 /** Follows docs/changes.md to downgrade, if this machine has etcd 3.6, and tries a downgrade that is always refused. */
 import { readFile, writeFile } from "node:fs/promises";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { archivesOf } from "./archives.js";
-import { leadBy, members, underLoad } from "./change.js";
-import { Guide } from "./guide.js";
-import { createLab, type Lab } from "./lab.js";
-import { Operator, said } from "./operator.js";
+import { archivesOf } from "./archives.ts";
+import { leadBy, members, underLoad } from "./change.ts";
+import { Guide } from "./guide.ts";
+import { createLab, type Lab } from "./lab.ts";
+import { Operator, said } from "./operator.ts";
 
 const newest = "3.6.16";
 

@@ -1,11 +1,11 @@
 /** Moves the data and the WAL to other disks, and to another user, while clients send requests. */
 import { readFile, writeFile } from "node:fs/promises";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { heldUnit } from "../../src/engine/observe/held-unit.js";
-import { underLoad, voters } from "./change.js";
-import type { LabHost } from "./host.js";
-import { createLab, tutorialHosts, type Lab } from "./lab.js";
-import { Operator, said } from "./operator.js";
+import { heldUnit } from "../../src/engine/observe/held-unit.ts";
+import { underLoad, voters } from "./change.ts";
+import type { LabHost } from "./host.ts";
+import { createLab, tutorialHosts, type Lab } from "./lab.ts";
+import { Operator, said } from "./operator.ts";
 
 const unit = "/etc/systemd/system/etcd.service";
 

@@ -1,11 +1,11 @@
 /** Follows docs/members.md to replace a host while clients send requests. */
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { harm } from "../truth/catalogue/harms.js";
-import { members, nothingToDo, underLoad, voters } from "./change.js";
-import { ourUnits } from "./fault-places.js";
-import { Guide } from "./guide.js";
-import { createLab, tutorialHosts, type Lab } from "./lab.js";
-import { Operator, said } from "./operator.js";
+import { harm } from "../truth/catalogue/harms.ts";
+import { members, nothingToDo, underLoad, voters } from "./change.ts";
+import { ourUnits } from "./fault-places.ts";
+import { Guide } from "./guide.ts";
+import { createLab, tutorialHosts, type Lab } from "./lab.ts";
+import { Operator, said } from "./operator.ts";
 
 const three = tutorialHosts.map(({ name }) => name);
 

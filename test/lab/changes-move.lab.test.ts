@@ -1,9 +1,9 @@
 /** Follows docs/members.md to move a cluster while clients send requests. */
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { leadBy, members, underLoad, voters } from "./change.js";
-import { Guide } from "./guide.js";
-import { createLab, tutorialHosts, type Lab } from "./lab.js";
-import { Operator, said } from "./operator.js";
+import { leadBy, members, underLoad, voters } from "./change.ts";
+import { Guide } from "./guide.ts";
+import { createLab, tutorialHosts, type Lab } from "./lab.ts";
+import { Operator, said } from "./operator.ts";
 
 const three = tutorialHosts.map(({ name }) => name);
 const newHosts = [

@@ -1,12 +1,12 @@
 /** Follows docs/certificates.md from plaintext to TLS while clients send requests. */
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { verdictLine } from "../workload/verdict-line.js";
-import { startLabClients } from "../workload/lab-clients.js";
-import { nothingToDo } from "./change.js";
-import { Guide, type GuideAction } from "./guide.js";
-import { createLab, type Lab } from "./lab.js";
-import { Operator, said } from "./operator.js";
+import { verdictLine } from "../workload/verdict-line.ts";
+import { startLabClients } from "../workload/lab-clients.ts";
+import { nothingToDo } from "./change.ts";
+import { Guide, type GuideAction } from "./guide.ts";
+import { createLab, type Lab } from "./lab.ts";
+import { Operator, said } from "./operator.ts";
 
 describe("a cluster without TLS", () => {
   let lab: Lab;

@@ -1,10 +1,10 @@
 /** Follows docs/certificates.md to renew, revoke and change the CA in one cluster while clients send requests. */
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { underLoad } from "./change.js";
-import { Guide } from "./guide.js";
-import { createLab, type Lab } from "./lab.js";
-import { Operator, said } from "./operator.js";
+import { underLoad } from "./change.ts";
+import { Guide } from "./guide.ts";
+import { createLab, type Lab } from "./lab.ts";
+import { Operator, said } from "./operator.ts";
 
 describe("quorate under client load", () => {
   let lab: Lab;

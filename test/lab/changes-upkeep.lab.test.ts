@@ -3,11 +3,11 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { leadBy, members, underLoad, voters } from "./change.js";
-import { until, type Ended } from "./execute.js";
-import { Guide } from "./guide.js";
-import { createLab, type Lab } from "./lab.js";
-import { Operator, said } from "./operator.js";
+import { leadBy, members, underLoad, voters } from "./change.ts";
+import { until, type Ended } from "./execute.ts";
+import { Guide } from "./guide.ts";
+import { createLab, type Lab } from "./lab.ts";
+import { Operator, said } from "./operator.ts";
 
 /** A small quota, which is soon exceeded. A corrupt member can start, and is detected soon after a compaction. */
 const settings = `etcd:

@@ -1,10 +1,10 @@
 /** Follows docs/changes.md while clients send requests. */
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { archivesOf } from "./archives.js";
-import { leadBy, members, underLoad } from "./change.js";
-import { Guide } from "./guide.js";
-import { createLab, type Lab } from "./lab.js";
-import { Operator, said } from "./operator.js";
+import { archivesOf } from "./archives.ts";
+import { leadBy, members, underLoad } from "./change.ts";
+import { Guide } from "./guide.ts";
+import { createLab, type Lab } from "./lab.ts";
+import { Operator, said } from "./operator.ts";
 
 describe("quorate under client load", () => {
   let lab: Lab;

@@ -1,12 +1,12 @@
 /** Measures how failures of hosts affect clients inside the lab's network. */
 import { afterAll, afterEach, beforeAll, describe, expect, test } from "vitest";
-import { verdictLine } from "../workload/verdict-line.js";
-import type { Clients } from "../workload/child.js";
-import { startLabClients } from "../workload/lab-clients.js";
-import { heal, partition } from "./faults.js";
-import type { LabHost } from "./host.js";
-import { createLab, type Lab } from "./lab.js";
-import { Operator, said } from "./operator.js";
+import { verdictLine } from "../workload/verdict-line.ts";
+import type { Clients } from "../workload/child.ts";
+import { startLabClients } from "../workload/lab-clients.ts";
+import { heal, partition } from "./faults.ts";
+import type { LabHost } from "./host.ts";
+import { createLab, type Lab } from "./lab.ts";
+import { Operator, said } from "./operator.ts";
 
 interface Status {
   readonly Endpoint: string;

@@ -5,13 +5,13 @@
 import { readdirSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import type { CertificateRow } from "../../src/jobs/certs/certificate-rows.js";
-import { forbidForwarding } from "../recovery/lab-scene.js";
-import { must } from "./execute.js";
-import type { LabHost } from "./host.js";
-import { createLab, type Lab } from "./lab.js";
-import { inside, namespaceOf } from "./network.js";
-import { Operator, said } from "./operator.js";
+import type { CertificateRow } from "../../src/jobs/certs/certificate-rows.ts";
+import { forbidForwarding } from "../recovery/lab-scene.ts";
+import { must } from "./execute.ts";
+import type { LabHost } from "./host.ts";
+import { createLab, type Lab } from "./lab.ts";
+import { inside, namespaceOf } from "./network.ts";
+import { Operator, said } from "./operator.ts";
 
 let lab: Lab;
 let operator: Operator;

@@ -1,10 +1,10 @@
 /** The contract of places, on somebody else's unit that makes a container at each start. */
 import { afterAll } from "vitest";
-import { placeContract } from "../places/contract.js";
-import { data, digestsOf, environmentFile, etcdctlIn, onHost, settingsAt, version } from "../places/on-host.js";
-import { putFiles } from "./by-layout.js";
-import { etcdImage, imageLoader } from "./images.js";
-import { createLab, tutorialHosts, type Lab } from "./lab.js";
+import { placeContract } from "../places/contract.ts";
+import { data, digestsOf, environmentFile, etcdctlIn, onHost, settingsAt, version } from "../places/on-host.ts";
+import { putFiles } from "./by-layout.ts";
+import { etcdImage, imageLoader } from "./images.ts";
+import { createLab, tutorialHosts, type Lab } from "./lab.ts";
 
 const image = etcdImage(version);
 

@@ -1,12 +1,12 @@
 /** The contract of places, on a container of Docker with `--restart always`. */
 import { afterAll, expect, test } from "vitest";
-import { placeContract } from "../places/contract.js";
-import { launchIn, succeeds, version } from "../places/on-host.js";
-import type { Target } from "../places/run.js";
-import { needClients } from "../recovery/real-clients.js";
-import { createDockerLab, type DockerLab } from "./by-docker.js";
-import { etcdImage } from "./images.js";
-import { volumePath } from "./place.js";
+import { placeContract } from "../places/contract.ts";
+import { launchIn, succeeds, version } from "../places/on-host.ts";
+import type { Target } from "../places/run.ts";
+import { needClients } from "../recovery/real-clients.ts";
+import { createDockerLab, type DockerLab } from "./by-docker.ts";
+import { etcdImage } from "./images.ts";
+import { volumePath } from "./place.ts";
 
 needClients();
 

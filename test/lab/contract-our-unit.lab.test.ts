@@ -1,11 +1,11 @@
 /** The contract of places, on a unit that quorate has written, and that another unit requires. */
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
-import { eventually, placeContract } from "../places/contract.js";
-import { addDependent, data, digestsOf, onHost, succeeds } from "../places/on-host.js";
-import type { LabHost } from "./host.js";
-import { createLab, tutorialHosts, type Lab } from "./lab.js";
-import { Operator, said } from "./operator.js";
+import { eventually, placeContract } from "../places/contract.ts";
+import { addDependent, data, digestsOf, onHost, succeeds } from "../places/on-host.ts";
+import type { LabHost } from "./host.ts";
+import { createLab, tutorialHosts, type Lab } from "./lab.ts";
+import { Operator, said } from "./operator.ts";
 
 let lab: Lab;
 let host: LabHost;

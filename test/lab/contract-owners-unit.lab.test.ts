@@ -2,13 +2,13 @@
 import { copyFile } from "node:fs/promises";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
-import { eventually, placeContract } from "../places/contract.js";
-import { addDependent, data, digestsOf, environmentFile, etcdctlIn, onHost } from "../places/on-host.js";
-import { settingsAt, succeeds, version } from "../places/on-host.js";
-import { etcdFolder } from "../support/etcd-binaries.js";
-import { putFiles } from "./by-layout.js";
-import type { LabHost } from "./host.js";
-import { createLab, tutorialHosts, type Lab } from "./lab.js";
+import { eventually, placeContract } from "../places/contract.ts";
+import { addDependent, data, digestsOf, environmentFile, etcdctlIn, onHost } from "../places/on-host.ts";
+import { settingsAt, succeeds, version } from "../places/on-host.ts";
+import { etcdFolder } from "../support/etcd-binaries.ts";
+import { putFiles } from "./by-layout.ts";
+import type { LabHost } from "./host.ts";
+import { createLab, tutorialHosts, type Lab } from "./lab.ts";
 
 const unit = `[Service]
 Type=notify

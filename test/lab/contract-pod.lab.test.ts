@@ -1,10 +1,10 @@
 /** The contract of places, on the pod of a StatefulSet, with a preStop hook. */
 import { afterAll } from "vitest";
-import { placeContract } from "../places/contract.js";
-import { launchIn, succeeds } from "../places/on-host.js";
-import { needClients } from "../recovery/real-clients.js";
-import { createPodsLab, type PodsLab } from "./by-pods.js";
-import { volumePath } from "./place.js";
+import { placeContract } from "../places/contract.ts";
+import { launchIn, succeeds } from "../places/on-host.ts";
+import { needClients } from "../recovery/real-clients.ts";
+import { createPodsLab, type PodsLab } from "./by-pods.ts";
+import { volumePath } from "./place.ts";
 
 needClients();
 

@@ -1,11 +1,11 @@
 /** The contract of places, on the static pod of a single node of kubeadm. */
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
-import { eventually, placeContract } from "../places/contract.js";
-import { data, digestsOf, etcdctlIn, onHost, version } from "../places/on-host.js";
-import { needClients } from "../recovery/real-clients.js";
-import { createKubeadmLab } from "./by-kubeadm.js";
-import { tutorialHosts, type Lab } from "./lab.js";
+import { eventually, placeContract } from "../places/contract.ts";
+import { data, digestsOf, etcdctlIn, onHost, version } from "../places/on-host.ts";
+import { needClients } from "../recovery/real-clients.ts";
+import { createKubeadmLab } from "./by-kubeadm.ts";
+import { tutorialHosts, type Lab } from "./lab.ts";
 
 needClients();
 

@@ -1,9 +1,9 @@
 /** The room that a recovery asks for is enough for the survivor to take writes. etcdctl judges. */
 import { statfsSync } from "node:fs";
 import { expect, onTestFinished, test } from "vitest";
-import { createLab } from "./lab.js";
-import { mountLoopDisk } from "./loop-disk.js";
-import { Operator, said } from "./operator.js";
+import { createLab } from "./lab.ts";
+import { mountLoopDisk } from "./loop-disk.ts";
+import { Operator, said } from "./operator.ts";
 
 const mebibyte = 2 ** 20;
 

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
-import { createLab } from "./lab.js";
-import { everyPoint, oneOf } from "../support/matrix.js";
-import { healthLine, Operator, said } from "./operator.js";
+import { createLab } from "./lab.ts";
+import { everyPoint, oneOf } from "../support/matrix.ts";
+import { healthLine, Operator, said } from "./operator.ts";
 
 /** Six steps on each of three hosts, and a boundary before and after each. */
 const boundaries = everyPoint(36);

@@ -1,9 +1,9 @@
 /** What kubelet adds to a repair of a pod: its readiness probe, and its back-off after crashes. In this order. */
 import { afterAll, expect, test } from "vitest";
-import { needClients } from "../recovery/real-clients.js";
-import { said } from "./anywhere.js";
-import { createPodsLab, type PodPlace } from "./by-pods.js";
-import type { Ended } from "./execute.js";
+import { needClients } from "../recovery/real-clients.ts";
+import { said } from "./anywhere.ts";
+import { createPodsLab, type PodPlace } from "./by-pods.ts";
+import type { Ended } from "./execute.ts";
 
 needClients();
 const site = await createPodsLab();

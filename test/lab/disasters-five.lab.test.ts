@@ -1,8 +1,8 @@
 /** Only a cluster of five can lose its quorum and have two survivors. */
 import { expect } from "vitest";
-import { disastersOf } from "../disasters/disaster.js";
-import { hostsOf, recover } from "../recovery/lab-scene.js";
-import { tutorialHosts } from "./lab.js";
+import { disastersOf } from "../disasters/disaster.ts";
+import { hostsOf, recover } from "../recovery/lab-scene.ts";
+import { tutorialHosts } from "./lab.ts";
 
 const hosts = [
   ...tutorialHosts,

@@ -3,11 +3,11 @@ import { generateKeyPairSync } from "node:crypto";
 import { copyFileSync, readFileSync, truncateSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { generateX25519Identity } from "age-encryption";
-import { keyPem } from "../../src/adapters/pki/keys.js";
-import { flipByte } from "../backup/site.js";
-import { disastersOf } from "../disasters/disaster.js";
-import { addBallast, backUp, newVaults, refusesRestore, restoresTo, vaultHost } from "../disasters/vaults.js";
-import { tutorialHosts } from "./lab.js";
+import { keyPem } from "../../src/adapters/pki/keys.ts";
+import { flipByte } from "../backup/site.ts";
+import { disastersOf } from "../disasters/disaster.ts";
+import { addBallast, backUp, newVaults, refusesRestore, restoresTo, vaultHost } from "../disasters/vaults.ts";
+import { tutorialHosts } from "./lab.ts";
 
 const disaster = disastersOf(undefined, { hosts: [...tutorialHosts, vaultHost] });
 const manifest = "manifest.jsonl";

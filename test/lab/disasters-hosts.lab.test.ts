@@ -2,11 +2,11 @@ import { mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from "no
 import { join } from "node:path";
 import { generateX25519Identity, identityToRecipient } from "age-encryption";
 import { expect } from "vitest";
-import { disastersOf } from "../disasters/disaster.js";
-import { backUp } from "../disasters/restoring.js";
-import { voters } from "./change.js";
-import { tutorialHosts } from "./lab.js";
-import { Operator } from "./operator.js";
+import { disastersOf } from "../disasters/disaster.ts";
+import { backUp } from "../disasters/restoring.ts";
+import { voters } from "./change.ts";
+import { tutorialHosts } from "./lab.ts";
+import { Operator } from "./operator.ts";
 
 const spares = [1, 2, 3, 4, 5, 6].map((number) => ({ name: `new${number}`, address: `10.66.3.${number + 10}` }));
 

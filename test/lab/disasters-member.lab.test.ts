@@ -1,10 +1,10 @@
 /** One member is broken, and the others have a quorum. */
 import { expect } from "vitest";
-import { disastersOf } from "../disasters/disaster.js";
-import { valueOf } from "../disasters/known-content.js";
-import type { Scene } from "../disasters/scene.js";
-import { damage, hostsOf, inPart } from "../recovery/lab-scene.js";
-import { tutorialHosts } from "./lab.js";
+import { disastersOf } from "../disasters/disaster.ts";
+import { valueOf } from "../disasters/known-content.ts";
+import type { Scene } from "../disasters/scene.ts";
+import { damage, hostsOf, inPart } from "../recovery/lab-scene.ts";
+import { tutorialHosts } from "./lab.ts";
 
 const disaster = disastersOf(() => ({}), { hosts: [...tutorialHosts, { name: "etcd-host3", address: "10.64.3.9" }] });
 

@@ -1,9 +1,9 @@
 /** The quorum is lost, or seems to be. Authentication is on throughout. */
 import { expect } from "vitest";
-import { disastersOf } from "../disasters/disaster.js";
-import { damage, diagnosisOf, forbidForwarding, gone, hostsOf, inPart, recover } from "../recovery/lab-scene.js";
-import { until } from "./execute.js";
-import { heal, partition } from "./faults.js";
+import { disastersOf } from "../disasters/disaster.ts";
+import { damage, diagnosisOf, forbidForwarding, gone, hostsOf, inPart, recover } from "../recovery/lab-scene.ts";
+import { until } from "./execute.ts";
+import { heal, partition } from "./faults.ts";
 
 const disaster = disastersOf(() => ({ more: "auth: { enabled: true }" }));
 const operator = [{ address: "10.64.3.1" }, { address: "10.66.3.1" }];

@@ -1,8 +1,8 @@
 import { expect } from "vitest";
-import { disastersOf } from "../disasters/disaster.js";
-import { backUp, keptData, pids } from "../disasters/restoring.js";
-import { mendDisk } from "./faults.js";
-import { said } from "./operator.js";
+import { disastersOf } from "../disasters/disaster.ts";
+import { backUp, keptData, pids } from "../disasters/restoring.ts";
+import { mendDisk } from "./faults.ts";
+import { said } from "./operator.ts";
 
 const disaster = disastersOf();
 

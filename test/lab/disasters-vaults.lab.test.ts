@@ -1,7 +1,7 @@
 /** Vaults, disks, members and clocks that fail around a backup. */
 import { expect } from "vitest";
-import type { BackupState } from "../../src/index.js";
-import { disastersOf } from "../disasters/disaster.js";
+import type { BackupState } from "../../src/index.ts";
+import { disastersOf } from "../disasters/disaster.ts";
 import {
   addBallast,
   backUp,
@@ -10,10 +10,10 @@ import {
   refusesRestore,
   restoresTo,
   vaultHost,
-} from "../disasters/vaults.js";
-import { smallDisk } from "../support/small-disk.js";
-import { heal, partition } from "./faults.js";
-import { tutorialHosts } from "./lab.js";
+} from "../disasters/vaults.ts";
+import { smallDisk } from "../support/small-disk.ts";
+import { heal, partition } from "./faults.ts";
+import { tutorialHosts } from "./lab.ts";
 
 const disaster = disastersOf(undefined, { hosts: [...tutorialHosts, vaultHost] });
 

@@ -1,11 +1,11 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect } from "vitest";
-import { withBoltFile } from "../../src/adapters/etcd/database/bolt-file.js";
-import { disastersOf } from "../disasters/disaster.js";
-import { backUp } from "../disasters/restoring.js";
-import type { Scene } from "../disasters/scene.js";
-import { members } from "./change.js";
+import { withBoltFile } from "../../src/adapters/etcd/database/bolt-file.ts";
+import { disastersOf } from "../disasters/disaster.ts";
+import { backUp } from "../disasters/restoring.ts";
+import type { Scene } from "../disasters/scene.ts";
+import { members } from "./change.ts";
 
 const disaster = disastersOf(({ folder }) => {
   writeFileSync(join(folder, "password"), "first-password", { mode: 0o600 });

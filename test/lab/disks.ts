@@ -5,8 +5,8 @@
  */
 import { appendFileSync, rmSync, statfsSync } from "node:fs";
 import { join } from "node:path";
-import { execute, must } from "./execute.js";
-import type { LabHost } from "./host.js";
+import { execute, must } from "./execute.ts";
+import type { LabHost } from "./host.ts";
 
 const usualBytes = 8 * 2 ** 30;
 

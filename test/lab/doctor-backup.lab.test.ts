@@ -1,8 +1,8 @@
 /** A container whose volume was emptied, and whose clients have written more than its backup has. In this order. */
 import { afterAll, expect, test } from "vitest";
-import { needClients } from "../recovery/real-clients.js";
-import { said, Scene } from "./anywhere.js";
-import { createDockerLab } from "./by-docker.js";
+import { needClients } from "../recovery/real-clients.ts";
+import { said, Scene } from "./anywhere.ts";
+import { createDockerLab } from "./by-docker.ts";
 
 needClients();
 const site = await createDockerLab();

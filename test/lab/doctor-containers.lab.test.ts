@@ -2,16 +2,16 @@
 import { copyFile, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import type { MemberEvidence } from "../../src/engine/diagnosis/evidence/cluster-evidence.js";
-import { needClients } from "../recovery/real-clients.js";
-import { etcdFolder } from "../support/etcd-binaries.js";
-import { tutorialCertificates } from "./by-hand.js";
-import { buildByKubelet } from "./by-kubelet.js";
-import { evidenceBy } from "./doctor-scene.js";
-import { until } from "./execute.js";
-import type { LabHost } from "./host.js";
-import { createLab, type Lab } from "./lab.js";
-import { Operator } from "./operator.js";
+import type { MemberEvidence } from "../../src/engine/diagnosis/evidence/cluster-evidence.ts";
+import { needClients } from "../recovery/real-clients.ts";
+import { etcdFolder } from "../support/etcd-binaries.ts";
+import { tutorialCertificates } from "./by-hand.ts";
+import { buildByKubelet } from "./by-kubelet.ts";
+import { evidenceBy } from "./doctor-scene.ts";
+import { until } from "./execute.ts";
+import type { LabHost } from "./host.ts";
+import { createLab, type Lab } from "./lab.ts";
+import { Operator } from "./operator.ts";
 
 async function labWithoutFile(): Promise<{
   lab: Lab;

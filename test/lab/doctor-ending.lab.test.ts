@@ -3,13 +3,13 @@ import { execFileSync } from "node:child_process";
 import { chmodSync, chownSync, existsSync, mkdirSync, rmdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect } from "vitest";
-import { databaseIn } from "../doctor/trials/ending/damage.js";
-import { fileCluster } from "../doctor/trials/ending/from-file.js";
-import { everyLine, failsUnder, startUnder, withKeys } from "../doctor/trials/ending/members.js";
-import { runTrials } from "../doctor/trials/run-trials.js";
-import { acceptWrites, logsOf } from "../doctor/trials/staging/plain-etcd.js";
-import type { Setting } from "../doctor/trials/trial.js";
-import { until } from "./execute.js";
+import { databaseIn } from "../doctor/trials/ending/damage.ts";
+import { fileCluster } from "../doctor/trials/ending/from-file.ts";
+import { everyLine, failsUnder, startUnder, withKeys } from "../doctor/trials/ending/members.ts";
+import { runTrials } from "../doctor/trials/run-trials.ts";
+import { acceptWrites, logsOf } from "../doctor/trials/staging/plain-etcd.ts";
+import type { Setting } from "../doctor/trials/trial.ts";
+import { until } from "./execute.ts";
 
 /** Limits what the process takes from now on to 1 MiB, and makes it work until the kernel kills it. */
 async function starve({ atEnd }: Setting, pid: number, work: (value: string) => Promise<unknown>): Promise<void> {

@@ -1,11 +1,11 @@
 /** What `doctor` learns on real hosts, with a cluster file and without. Judges are tried elsewhere. */
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import type { ClusterEvidence, MemberEvidence } from "../../src/engine/diagnosis/evidence/cluster-evidence.js";
-import type { Measurement } from "../../src/jobs/doctor/measure/measurement.js";
-import { evidenceBy, labCluster, type LabCluster } from "./doctor-scene.js";
-import { partition } from "./faults.js";
-import { createLab } from "./lab.js";
-import { Operator, said } from "./operator.js";
+import type { ClusterEvidence, MemberEvidence } from "../../src/engine/diagnosis/evidence/cluster-evidence.ts";
+import type { Measurement } from "../../src/jobs/doctor/measure/measurement.ts";
+import { evidenceBy, labCluster, type LabCluster } from "./doctor-scene.ts";
+import { partition } from "./faults.ts";
+import { createLab } from "./lab.ts";
+import { Operator, said } from "./operator.ts";
 
 const memberOf = ({ members }: ClusterEvidence, index: number): MemberEvidence | undefined =>
   members.find(({ name }) => name === `etcd-host${index}`);

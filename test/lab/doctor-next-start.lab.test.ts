@@ -2,14 +2,14 @@
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import type { Diagnosis } from "../../src/engine/diagnosis/diagnosis.js";
-import { buildCluster } from "../repairs/build-cluster.js";
-import { labOfFile } from "../repairs/fixed-cases.js";
-import { plainTraits, withTraits } from "../repairs/generate.js";
-import { afterStep } from "../repairs/mistakes/edits.js";
-import { peerUrlOf } from "../repairs/settings.js";
-import { UnitsSite } from "../repairs/units/site.js";
-import { insist, keysOf, memberList, putKeys } from "../truth/catalogue/etcdctl.js";
+import type { Diagnosis } from "../../src/engine/diagnosis/diagnosis.ts";
+import { buildCluster } from "../repairs/build-cluster.ts";
+import { labOfFile } from "../repairs/fixed-cases.ts";
+import { plainTraits, withTraits } from "../repairs/generate.ts";
+import { afterStep } from "../repairs/mistakes/edits.ts";
+import { peerUrlOf } from "../repairs/settings.ts";
+import { UnitsSite } from "../repairs/units/site.ts";
+import { insist, keysOf, memberList, putKeys } from "../truth/catalogue/etcdctl.ts";
 
 const lab = labOfFile("units");
 const caseWith = (traits: string) => withTraits({ id: "plain", ...plainTraits }, traits);

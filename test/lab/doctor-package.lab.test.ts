@@ -2,17 +2,17 @@
 import { rmSync } from "node:fs";
 import { join } from "node:path";
 import { expect } from "vitest";
-import { runTrials } from "../doctor/trials/run-trials.js";
-import { commandsIn, labShell } from "../doctor/trials/shell.js";
-import type { Setting } from "../doctor/trials/trial.js";
-import { etcdFolder } from "../support/etcd-binaries.js";
-import { configure, installPackage } from "./by-package.js";
-import { must, until } from "./execute.js";
-import { partition } from "./faults.js";
-import type { LabHost } from "./host.js";
-import { createLab } from "./lab.js";
-import { Operator, said } from "./operator.js";
-import { inside, namespaceOf } from "./network.js";
+import { runTrials } from "../doctor/trials/run-trials.ts";
+import { commandsIn, labShell } from "../doctor/trials/shell.ts";
+import type { Setting } from "../doctor/trials/trial.ts";
+import { etcdFolder } from "../support/etcd-binaries.ts";
+import { configure, installPackage } from "./by-package.ts";
+import { must, until } from "./execute.ts";
+import { partition } from "./faults.ts";
+import type { LabHost } from "./host.ts";
+import { createLab } from "./lab.ts";
+import { Operator, said } from "./operator.ts";
+import { inside, namespaceOf } from "./network.ts";
 
 async function installed({ version, atEnd }: Setting, size = 3) {
   const lab = await createLab();

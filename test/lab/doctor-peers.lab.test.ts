@@ -1,14 +1,14 @@
 /** Firewalls between members, their addresses, and a full disk, on real hosts. */
 import { join } from "node:path";
 import { expect } from "vitest";
-import { runTrials } from "../doctor/trials/run-trials.js";
-import { labShell, runAdvice } from "../doctor/trials/shell.js";
-import { labCluster, type LabCluster } from "./doctor-scene.js";
-import { must, until } from "./execute.js";
-import { heal, partition } from "./faults.js";
-import { createLab } from "./lab.js";
-import { inside, namespaceOf } from "./network.js";
-import { Operator } from "./operator.js";
+import { runTrials } from "../doctor/trials/run-trials.ts";
+import { labShell, runAdvice } from "../doctor/trials/shell.ts";
+import { labCluster, type LabCluster } from "./doctor-scene.ts";
+import { must, until } from "./execute.ts";
+import { heal, partition } from "./faults.ts";
+import { createLab } from "./lab.ts";
+import { inside, namespaceOf } from "./network.ts";
+import { Operator } from "./operator.ts";
 
 const untilUnhealthy = (cluster: LabCluster): Promise<void> =>
   until("a member is unhealthy", 60_000, async () => !(await cluster.isHealthy()));

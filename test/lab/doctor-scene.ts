@@ -1,12 +1,12 @@
 /** A lab with a cluster that is up, for the trials of `doctor`. */
 import { rmSync } from "node:fs";
 import { join } from "node:path";
-import type { ClusterEvidence } from "../../src/engine/diagnosis/evidence/cluster-evidence.js";
-import { readBundle } from "../../src/jobs/doctor/bundle.js";
-import { labShell } from "../doctor/trials/shell.js";
-import type { Scene, Setting } from "../doctor/trials/trial.js";
-import { createLab, type Lab, type LabOptions } from "./lab.js";
-import { Operator, said } from "./operator.js";
+import type { ClusterEvidence } from "../../src/engine/diagnosis/evidence/cluster-evidence.ts";
+import { readBundle } from "../../src/jobs/doctor/bundle.ts";
+import { labShell } from "../doctor/trials/shell.ts";
+import type { Scene, Setting } from "../doctor/trials/trial.ts";
+import { createLab, type Lab, type LabOptions } from "./lab.ts";
+import { Operator, said } from "./operator.ts";
 
 export interface LabClusterOptions extends LabOptions {
   /** true by default. */

@@ -1,13 +1,13 @@
 /** Slow disks and too little CPU. The members run on this machine; tracing and throttling them needs root. */
 import { setTimeout as sleep } from "node:timers/promises";
-import { runTrials } from "../doctor/trials/run-trials.js";
-import { delayCalls, throttle } from "../doctor/trials/slow/faults.js";
-import { isQuick, lightLoad, repeat, type End } from "../doctor/trials/slow/load.js";
-import { builtCluster, metricOf, plainCluster, rolesIn, untilLogged } from "../doctor/trials/slow/staged.js";
-import type { StagedMember } from "../doctor/trials/slow/staged.js";
-import type { Setting } from "../doctor/trials/trial.js";
-import { needProgram } from "../support/programs.js";
-import { until } from "./execute.js";
+import { runTrials } from "../doctor/trials/run-trials.ts";
+import { delayCalls, throttle } from "../doctor/trials/slow/faults.ts";
+import { isQuick, lightLoad, repeat, type End } from "../doctor/trials/slow/load.ts";
+import { builtCluster, metricOf, plainCluster, rolesIn, untilLogged } from "../doctor/trials/slow/staged.ts";
+import type { StagedMember } from "../doctor/trials/slow/staged.ts";
+import type { Setting } from "../doctor/trials/trial.ts";
+import { needProgram } from "../support/programs.ts";
+import { until } from "./execute.ts";
 
 const strace = needProgram("strace");
 const slowSync = /slow fdatasync|sync duration of/;

@@ -1,9 +1,9 @@
 import { readFile, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import type { LabHost } from "./host.js";
-import { createLab, type Lab } from "./lab.js";
-import { healthLine, Operator, said } from "./operator.js";
+import type { LabHost } from "./host.ts";
+import { createLab, type Lab } from "./lab.ts";
+import { healthLine, Operator, said } from "./operator.ts";
 
 describe("`up` on a running cluster", () => {
   let lab: Lab;

@@ -1,7 +1,7 @@
 /** What a drill could leave on a host, as the host's own tools show it. */
 import { expect } from "vitest";
-import type { DrillReport } from "../../src/index.js";
-import type { LabHost } from "./host.js";
+import type { DrillReport } from "../../src/index.ts";
+import type { LabHost } from "./host.ts";
 
 /** Also in the networks of containers. */
 const search = `for pid in 1 $(pgrep -x etcd); do nsenter --target $pid --net nft list tables | grep quorate; done

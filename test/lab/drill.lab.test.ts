@@ -1,9 +1,9 @@
 /** Drills on hosts with systemd. */
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { until } from "../support/until.js";
-import { leadBy, nothingToDo } from "./change.js";
-import { createLab, type Lab } from "./lab.js";
-import { Operator, said } from "./operator.js";
+import { until } from "../support/until.ts";
+import { leadBy, nothingToDo } from "./change.ts";
+import { createLab, type Lab } from "./lab.ts";
+import { Operator, said } from "./operator.ts";
 
 describe("a drill on hosts", () => {
   let lab: Lab;

@@ -1,10 +1,10 @@
 /** Drills on a Compose project. */
 import { afterAll, expect, test } from "vitest";
-import { needClients } from "../recovery/real-clients.js";
-import { said, Scene } from "./anywhere.js";
-import { createDockerLab } from "./by-docker.js";
-import { allHeld, expectNoTraces, tracesOn, verdictsIn } from "./drill-traces.js";
-import { slowlyUntil } from "./place.js";
+import { needClients } from "../recovery/real-clients.ts";
+import { said, Scene } from "./anywhere.ts";
+import { createDockerLab } from "./by-docker.ts";
+import { allHeld, expectNoTraces, tracesOn, verdictsIn } from "./drill-traces.ts";
+import { slowlyUntil } from "./place.ts";
 
 needClients();
 const site = await createDockerLab();

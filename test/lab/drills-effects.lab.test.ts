@@ -1,16 +1,16 @@
 /** What the kill of a drill and the helpers of a check set off, under systemd and Docker. */
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { until } from "../support/until.js";
-import { untilServing } from "../truth/catalogue/etcdctl.js";
-import { putFiles } from "./by-layout.js";
-import { leadBy } from "./change.js";
-import { expectNoTraces } from "./drill-traces.js";
-import type { LabHost } from "./host.js";
-import { createLab, tutorialHosts, type Lab } from "./lab.js";
-import { Operator, said } from "./operator.js";
-import { SetUpCluster } from "./set-ups/cluster.js";
-import { dockerRun } from "./set-ups/in-containers.js";
-import { Shell } from "./set-ups/shell.js";
+import { until } from "../support/until.ts";
+import { untilServing } from "../truth/catalogue/etcdctl.ts";
+import { putFiles } from "./by-layout.ts";
+import { leadBy } from "./change.ts";
+import { expectNoTraces } from "./drill-traces.ts";
+import type { LabHost } from "./host.ts";
+import { createLab, tutorialHosts, type Lab } from "./lab.ts";
+import { Operator, said } from "./operator.ts";
+import { SetUpCluster } from "./set-ups/cluster.ts";
+import { dockerRun } from "./set-ups/in-containers.ts";
+import { Shell } from "./set-ups/shell.ts";
 
 describe("units that depend on etcd's", () => {
   const dependents = { requires: "Requires", binds: "BindsTo", part: "PartOf", idle: "BindsTo" };

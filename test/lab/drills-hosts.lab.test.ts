@@ -2,14 +2,14 @@
 import { copyFileSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { demandDescribed } from "../cli/output.js";
-import { byPorcupine, historiesIn, needPorcupine } from "../drill/porcupine.js";
-import { until } from "../support/until.js";
-import { leadBy, nothingToDo, voters } from "./change.js";
-import { allHeld, eventsIn, expectNoTraces, tracesOn, verdictsIn } from "./drill-traces.js";
-import { project } from "./folders.js";
-import { createLab, type Lab } from "./lab.js";
-import { Operator, said } from "./operator.js";
+import { demandDescribed } from "../cli/output.ts";
+import { byPorcupine, historiesIn, needPorcupine } from "../drill/porcupine.ts";
+import { until } from "../support/until.ts";
+import { leadBy, nothingToDo, voters } from "./change.ts";
+import { allHeld, eventsIn, expectNoTraces, tracesOn, verdictsIn } from "./drill-traces.ts";
+import { project } from "./folders.ts";
+import { createLab, type Lab } from "./lab.ts";
+import { Operator, said } from "./operator.ts";
 
 needPorcupine();
 let lab: Lab;

@@ -1,12 +1,12 @@
 /** quorate is killed during drills on hosts, or a spare fails. The tests build on each other. */
 import { readFileSync, writeFileSync } from "node:fs";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { everyPoint, explores } from "../support/matrix.js";
-import { until } from "../support/until.js";
-import { leadBy, nothingToDo, voters } from "./change.js";
-import { eventsIn, expectNoTraces, tracesOn, verdictsIn } from "./drill-traces.js";
-import { createLab, tutorialHosts, type Lab } from "./lab.js";
-import { Operator, said } from "./operator.js";
+import { everyPoint, explores } from "../support/matrix.ts";
+import { until } from "../support/until.ts";
+import { leadBy, nothingToDo, voters } from "./change.ts";
+import { eventsIn, expectNoTraces, tracesOn, verdictsIn } from "./drill-traces.ts";
+import { createLab, tutorialHosts, type Lab } from "./lab.ts";
+import { Operator, said } from "./operator.ts";
 
 const three = tutorialHosts.map(({ name }) => name);
 const spares = "heal: { mode: off, spares: { spare: 10.66.3.87 } }";

@@ -1,9 +1,9 @@
 /** Drills on three nodes of kubeadm. kubectl judges. */
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { needClients } from "../recovery/real-clients.js";
-import { expectNoTraces, verdictsIn } from "./drill-traces.js";
-import { KubeadmCluster } from "./kubeadm-cluster.js";
-import { said } from "./operator.js";
+import { needClients } from "../recovery/real-clients.ts";
+import { expectNoTraces, verdictsIn } from "./drill-traces.ts";
+import { KubeadmCluster } from "./kubeadm-cluster.ts";
+import { said } from "./operator.ts";
 
 let cluster: KubeadmCluster;
 

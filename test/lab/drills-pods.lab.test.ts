@@ -1,9 +1,9 @@
 /** Drills on StatefulSets, with a real kubelet. */
 import { afterAll, expect, test } from "vitest";
-import { needClients } from "../recovery/real-clients.js";
-import { said, Scene, secured } from "./anywhere.js";
-import { createPodsLab, type PodPlace } from "./by-pods.js";
-import { allHeld, eventsIn, expectNoTraces, verdictsIn } from "./drill-traces.js";
+import { needClients } from "../recovery/real-clients.ts";
+import { said, Scene, secured } from "./anywhere.ts";
+import { createPodsLab, type PodPlace } from "./by-pods.ts";
+import { allHeld, eventsIn, expectNoTraces, verdictsIn } from "./drill-traces.ts";
 
 needClients();
 const site = await createPodsLab();

@@ -1,10 +1,10 @@
 /** A drill is killed after the removal of its member, and the operator repairs the cluster with other commands. */
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { until } from "../support/until.js";
-import { leadBy, nothingToDo, voters } from "./change.js";
-import { expectNoTraces, verdictsIn } from "./drill-traces.js";
-import { createLab, tutorialHosts, type Lab } from "./lab.js";
-import { Operator, said } from "./operator.js";
+import { until } from "../support/until.ts";
+import { leadBy, nothingToDo, voters } from "./change.ts";
+import { expectNoTraces, verdictsIn } from "./drill-traces.ts";
+import { createLab, tutorialHosts, type Lab } from "./lab.ts";
+import { Operator, said } from "./operator.ts";
 
 const three = tutorialHosts.map(({ name }) => name);
 let lab: Lab;

@@ -1,12 +1,12 @@
 /** Drills on other people's units and containers, without a cluster file. */
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { keysOf, memberList, putKeys } from "../truth/catalogue/etcdctl.js";
-import { expectNoTraces, verdictsIn } from "./drill-traces.js";
-import { said } from "./operator.js";
-import { SetUpCluster } from "./set-ups/cluster.js";
-import { dockerRun } from "./set-ups/in-containers.js";
-import { tutorial } from "./set-ups/on-hosts.js";
-import { Shell } from "./set-ups/shell.js";
+import { keysOf, memberList, putKeys } from "../truth/catalogue/etcdctl.ts";
+import { expectNoTraces, verdictsIn } from "./drill-traces.ts";
+import { said } from "./operator.ts";
+import { SetUpCluster } from "./set-ups/cluster.ts";
+import { dockerRun } from "./set-ups/in-containers.ts";
+import { tutorial } from "./set-ups/on-hosts.ts";
+import { Shell } from "./set-ups/shell.ts";
 
 describe.each([
   ["the tutorial's unit", tutorial],

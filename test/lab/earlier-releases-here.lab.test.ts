@@ -1,9 +1,9 @@
 /** What an earlier release's repair on this machine has stored. */
 import { beforeAll } from "vitest";
-import { ofEarlierReleases, ofRelease } from "../releases/each-release.js";
-import { buildReleases } from "../releases/releases.js";
-import { ownersUnitOf } from "../releases/suites/owners-unit.js";
-import { thisMachineOf } from "../releases/suites/this-machine.js";
+import { ofEarlierReleases, ofRelease } from "../releases/each-release.ts";
+import { buildReleases } from "../releases/releases.ts";
+import { ownersUnitOf } from "../releases/suites/owners-unit.ts";
+import { thisMachineOf } from "../releases/suites/this-machine.ts";
 
 beforeAll(() => buildReleases());
 

@@ -1,7 +1,7 @@
 import { readFile, writeFile } from "node:fs/promises";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { createLab, type Lab } from "./lab.js";
-import { healthLine, Operator, said } from "./operator.js";
+import { createLab, type Lab } from "./lab.ts";
+import { healthLine, Operator, said } from "./operator.ts";
 
 /** Nothing listens at the proxy, and no member has this name. */
 const defaults = `[Manager]

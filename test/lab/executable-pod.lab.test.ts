@@ -7,15 +7,15 @@ import { mkdir, readFile, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 import { parse, parseAllDocuments } from "yaml";
-import { kubeletProgram, needClients, startApiServer } from "../recovery/real-clients.js";
-import { etcdFolder } from "../support/etcd-binaries.js";
-import { realEtcd } from "../support/real-etcd.js";
-import { testAuthority } from "../support/test-certificates.js";
-import { builtExecutable } from "./executable.js";
-import { must } from "./execute.js";
-import { project } from "./folders.js";
-import { startFragmentedMembers } from "./fragmented-members.js";
-import { createLab, tutorialHosts } from "./lab.js";
+import { kubeletProgram, needClients, startApiServer } from "../recovery/real-clients.ts";
+import { etcdFolder } from "../support/etcd-binaries.ts";
+import { realEtcd } from "../support/real-etcd.ts";
+import { testAuthority } from "../support/test-certificates.ts";
+import { builtExecutable } from "./executable.ts";
+import { must } from "./execute.ts";
+import { project } from "./folders.ts";
+import { startFragmentedMembers } from "./fragmented-members.ts";
+import { createLab, tutorialHosts } from "./lab.ts";
 
 interface PodSpec {
   readonly containers: readonly { readonly image: string; readonly args: readonly string[] }[];

@@ -2,8 +2,8 @@
 import { statSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
-import { must } from "./execute.js";
-import { project } from "./folders.js";
+import { must } from "./execute.ts";
+import { project } from "./folders.ts";
 
 const timeOf = (path: string): number => statSync(path, { throwIfNoEntry: false })?.mtimeMs ?? 0;
 

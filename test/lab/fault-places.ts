@@ -1,7 +1,7 @@
 /** Members on the lab's hosts, as places of the catalogue of faults. A member is given by its host. */
 import { join } from "node:path";
-import type { WithFiles } from "../truth/catalogue/place.js";
-import type { LabHost } from "./host.js";
+import type { WithFiles } from "../truth/catalogue/place.ts";
+import type { LabHost } from "./host.ts";
 
 /** Where this process finds a path of the host, also below the host's own mounts. It must have no absolute link. */
 export const seenFromHere = (host: LabHost, path: string): string =>

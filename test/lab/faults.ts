@@ -1,9 +1,9 @@
 /** Faults of a host's network and disks, injected inside its namespaces. A reboot removes them. */
 import { existsSync, writeFileSync } from "node:fs";
 import { setTimeout as pause } from "node:timers/promises";
-import { must } from "./execute.js";
-import type { LabHost } from "./host.js";
-import { inside, namespaceOf } from "./network.js";
+import { must } from "./execute.ts";
+import type { LabHost } from "./host.ts";
+import { inside, namespaceOf } from "./network.ts";
 
 export interface Cut {
   /** Which packets are dropped, seen from the host that is cut; default both. */

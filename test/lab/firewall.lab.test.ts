@@ -1,10 +1,10 @@
 /** The tutorial's hosts behind the rules that firewalld and ufw make. Scripts answer for those two programs. */
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { must } from "./execute.js";
-import type { LabHost } from "./host.js";
-import { createLab, type Lab } from "./lab.js";
-import { inside, namespaceOf } from "./network.js";
-import { healthLine, Operator, said } from "./operator.js";
+import { must } from "./execute.ts";
+import type { LabHost } from "./host.ts";
+import { createLab, type Lab } from "./lab.ts";
+import { inside, namespaceOf } from "./network.ts";
+import { healthLine, Operator, said } from "./operator.ts";
 
 let lab: Lab;
 let operator: Operator;

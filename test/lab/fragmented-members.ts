@@ -1,6 +1,6 @@
 /** Three members on the loopback of one host, with the certificates in /srv/secrets. etcdctl stages their files. */
 import { expect } from "vitest";
-import type { Lab } from "./lab.js";
+import type { Lab } from "./lab.ts";
 
 type Host = ReturnType<Lab["host"]>;
 

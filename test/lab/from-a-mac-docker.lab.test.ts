@@ -1,9 +1,9 @@
 /** A Compose project, from an imitated Mac. */
 import { afterAll } from "vitest";
-import { needClients } from "../recovery/real-clients.js";
-import { Scene } from "./anywhere.js";
-import { createDockerLab } from "./by-docker.js";
-import { journeyOf } from "./journey.js";
+import { needClients } from "../recovery/real-clients.ts";
+import { Scene } from "./anywhere.ts";
+import { createDockerLab } from "./by-docker.ts";
+import { journeyOf } from "./journey.ts";
 
 needClients();
 const site = await createDockerLab();

@@ -1,9 +1,9 @@
 /** A StatefulSet, from an imitated Mac. */
 import { afterAll } from "vitest";
-import { needClients } from "../recovery/real-clients.js";
-import { Scene } from "./anywhere.js";
-import { createPodsLab } from "./by-pods.js";
-import { journeyOf } from "./journey.js";
+import { needClients } from "../recovery/real-clients.ts";
+import { Scene } from "./anywhere.ts";
+import { createPodsLab } from "./by-pods.ts";
+import { journeyOf } from "./journey.ts";
 
 needClients();
 const site = await createPodsLab();

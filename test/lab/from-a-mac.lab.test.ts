@@ -2,11 +2,11 @@
 import { symlink } from "node:fs/promises";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { thisArch } from "../../src/adapters/release/arch.js";
-import type { Ended } from "./execute.js";
-import { createLab, type Lab } from "./lab.js";
-import { quorateLikeOnMac } from "./like-a-mac.js";
-import { healthLine, Operator, said } from "./operator.js";
+import { thisArch } from "../../src/adapters/release/arch.ts";
+import type { Ended } from "./execute.ts";
+import { createLab, type Lab } from "./lab.ts";
+import { quorateLikeOnMac } from "./like-a-mac.ts";
+import { healthLine, Operator, said } from "./operator.ts";
 
 let lab: Lab;
 let operator: Operator;

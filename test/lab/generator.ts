@@ -1,10 +1,10 @@
 /** The main program of a generator whose cases each have a lab: it prints a line for each, and counts the outcomes. */
 import { appendFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
-import { buildSubject, copyBuild } from "../repairs/copy-build.js";
-import { readResults } from "../repairs/results.js";
-import { holdForLook } from "../repairs/run-cases.js";
-import { Transcript } from "../repairs/transcript.js";
+import { buildSubject, copyBuild } from "../repairs/copy-build.ts";
+import { readResults } from "../repairs/results.ts";
+import { holdForLook } from "../repairs/run-cases.ts";
+import { Transcript } from "../repairs/transcript.ts";
 
 export interface Verdict {
   /** An `error` is the generator's, and says nothing about quorate. */

@@ -7,10 +7,10 @@
 import { readFileSync } from "node:fs";
 import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import type { Ended } from "./execute.js";
-import { project } from "./folders.js";
-import { guideOutput } from "./guide-output.js";
-import { said, type Operator } from "./operator.js";
+import type { Ended } from "./execute.ts";
+import { project } from "./folders.ts";
+import { guideOutput } from "./guide-output.ts";
+import { said, type Operator } from "./operator.ts";
 
 interface Section {
   readonly heading: string;

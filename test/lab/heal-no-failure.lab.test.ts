@@ -5,12 +5,12 @@ import { cpSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { quickPaces, Serving } from "../heal/serving.js";
-import { needProgram } from "../support/programs.js";
-import { heal as reconnect, partition } from "./faults.js";
-import { createLab, tutorialHosts, type Lab } from "./lab.js";
-import { Operator, said } from "./operator.js";
-import { childrenOf } from "./process.js";
+import { quickPaces, Serving } from "../heal/serving.ts";
+import { needProgram } from "../support/programs.ts";
+import { heal as reconnect, partition } from "./faults.ts";
+import { createLab, tutorialHosts, type Lab } from "./lab.ts";
+import { Operator, said } from "./operator.ts";
+import { childrenOf } from "./process.ts";
 
 const strace = needProgram("strace");
 const three = tutorialHosts.map(({ name }) => name);

@@ -2,12 +2,12 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, beforeEach, expect, test } from "vitest";
-import { quickPaces, Serving } from "../heal/serving.js";
-import { startLabClients } from "../workload/lab-clients.js";
-import { verdictLine } from "../workload/verdict-line.js";
-import { leadBy, nothingToDo, voters } from "./change.js";
-import { createLab, tutorialHosts, type Lab } from "./lab.js";
-import { Operator, said } from "./operator.js";
+import { quickPaces, Serving } from "../heal/serving.ts";
+import { startLabClients } from "../workload/lab-clients.ts";
+import { verdictLine } from "../workload/verdict-line.ts";
+import { leadBy, nothingToDo, voters } from "./change.ts";
+import { createLab, tutorialHosts, type Lab } from "./lab.ts";
+import { Operator, said } from "./operator.ts";
 
 const three = tutorialHosts.map(({ name }) => name);
 const policy = "mode: on, grace: 10s, pause: 0s";

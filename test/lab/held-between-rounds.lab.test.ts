@@ -2,10 +2,10 @@
 import { rm } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { etcdFolder } from "../support/etcd-binaries.js";
-import { buildByTutorial, tutorialCertificates } from "./by-hand.js";
-import { createLab } from "./lab.js";
-import { Operator, said } from "./operator.js";
+import { etcdFolder } from "../support/etcd-binaries.ts";
+import { buildByTutorial, tutorialCertificates } from "./by-hand.ts";
+import { createLab } from "./lab.ts";
+import { Operator, said } from "./operator.ts";
 
 const version = "3.5.30";
 const client =

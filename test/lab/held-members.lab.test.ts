@@ -2,13 +2,13 @@
 import { mkdirSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { etcdFolder } from "../support/etcd-binaries.js";
-import { buildByTutorial, tutorialCertificates } from "./by-hand.js";
-import type { Ended } from "./execute.js";
-import type { LabHost } from "./host.js";
-import { createLab, type Lab } from "./lab.js";
-import { shred } from "./on-the-host.js";
-import { Operator, said } from "./operator.js";
+import { etcdFolder } from "../support/etcd-binaries.ts";
+import { buildByTutorial, tutorialCertificates } from "./by-hand.ts";
+import type { Ended } from "./execute.ts";
+import type { LabHost } from "./host.ts";
+import { createLab, type Lab } from "./lab.ts";
+import { shred } from "./on-the-host.ts";
+import { Operator, said } from "./operator.ts";
 
 const version = "3.5.30";
 const hold = "/etc/systemd/system.control/etcd.service.d/zz-quorate-hold.conf";

@@ -3,10 +3,10 @@ import { openSync, closeSync } from "node:fs";
 import { chmod, mkdir, readFile, rm, writeFile } from "node:fs/promises";
 import { randomUUID } from "node:crypto";
 import { join } from "node:path";
-import { makeControlGroup, machineRunsSystemd, removeControlGroup } from "./cgroup.js";
-import { execute, must, until, type Ended, type ExecuteOptions } from "./execute.js";
-import { ipv6Of, namespaceOf } from "./network.js";
-import { childrenOf, isProcess, killHost } from "./process.js";
+import { makeControlGroup, machineRunsSystemd, removeControlGroup } from "./cgroup.ts";
+import { execute, must, until, type Ended, type ExecuteOptions } from "./execute.ts";
+import { ipv6Of, namespaceOf } from "./network.ts";
+import { childrenOf, isProcess, killHost } from "./process.ts";
 
 /** One Linux host of a lab: systemd as PID 1, sshd, its own network and its own disk, which survives reboots. */
 export class LabHost {

@@ -1,10 +1,10 @@
 /** The disk of one voter is frozen while the cluster is idle, so that it lags by nothing. etcdctl judges. */
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { leadBy } from "./change.js";
-import { execute, must } from "./execute.js";
-import { createLab, type Lab } from "./lab.js";
-import { mountLoopDisk } from "./loop-disk.js";
-import { Operator, said } from "./operator.js";
+import { leadBy } from "./change.ts";
+import { execute, must } from "./execute.ts";
+import { createLab, type Lab } from "./lab.ts";
+import { mountLoopDisk } from "./loop-disk.ts";
+import { Operator, said } from "./operator.ts";
 
 const hung = "etcd-host2";
 

@@ -3,11 +3,11 @@ import { createHash } from "node:crypto";
 import { existsSync } from "node:fs";
 import { copyFile, mkdir, mkdtemp, readFile, rename, rm, symlink, writeFile } from "node:fs/promises";
 import { basename, join } from "node:path";
-import { clients } from "../recovery/real-clients.js";
-import { etcdFolder } from "../support/etcd-binaries.js";
-import { must } from "./execute.js";
-import { labFolder, project } from "./folders.js";
-import type { LabHost } from "./host.js";
+import { clients } from "../recovery/real-clients.ts";
+import { etcdFolder } from "../support/etcd-binaries.ts";
+import { must } from "./execute.ts";
+import { labFolder, project } from "./folders.ts";
+import type { LabHost } from "./host.ts";
 
 export interface Image {
   readonly name: string;

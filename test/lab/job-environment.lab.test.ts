@@ -2,10 +2,10 @@
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
-import { shellWord } from "../../src/base/errors/advice.js";
-import { until } from "./execute.js";
-import { createLab, tutorialHosts } from "./lab.js";
-import { installQuorate } from "./operator-machine.js";
+import { shellWord } from "../../src/base/errors/advice.ts";
+import { until } from "./execute.ts";
+import { createLab, tutorialHosts } from "./lab.ts";
+import { installQuorate } from "./operator-machine.ts";
 
 const lab = await createLab({ hosts: tutorialHosts.slice(0, 1) });
 afterAll(() => lab.destroy());

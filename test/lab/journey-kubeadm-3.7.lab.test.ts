@@ -1,5 +1,5 @@
-import { needClients } from "../recovery/real-clients.js";
-import { kubeadmJourney } from "./kubeadm-journey.js";
+import { needClients } from "../recovery/real-clients.ts";
+import { kubeadmJourney } from "./kubeadm-journey.ts";
 
 needClients();
 

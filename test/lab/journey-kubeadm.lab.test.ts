@@ -1,9 +1,9 @@
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { needClients } from "../recovery/real-clients.js";
-import { etcdFolder } from "../support/etcd-binaries.js";
-import { must } from "./execute.js";
-import { kubeadmJourney } from "./kubeadm-journey.js";
+import { needClients } from "../recovery/real-clients.ts";
+import { etcdFolder } from "../support/etcd-binaries.ts";
+import { must } from "./execute.ts";
+import { kubeadmJourney } from "./kubeadm-journey.ts";
 
 needClients();
 

@@ -1,11 +1,11 @@
 /** A StatefulSet on a real node, with TLS, a password, a user other than root, and `fsGroup`. */
 import { afterAll, expect, test } from "vitest";
-import type { UpgradeCheck } from "../../src/index.js";
-import { needClients } from "../recovery/real-clients.js";
-import { etcdFolder } from "../support/etcd-binaries.js";
-import { said, Scene, secured } from "./anywhere.js";
-import { createPodsLab } from "./by-pods.js";
-import { journeyOf } from "./journey.js";
+import type { UpgradeCheck } from "../../src/index.ts";
+import { needClients } from "../recovery/real-clients.ts";
+import { etcdFolder } from "../support/etcd-binaries.ts";
+import { said, Scene, secured } from "./anywhere.ts";
+import { createPodsLab } from "./by-pods.ts";
+import { journeyOf } from "./journey.ts";
 
 needClients();
 const site = await createPodsLab();

@@ -1,11 +1,11 @@
 /** The short way through quorate's own units: form, break, repair, back up, restore. The tests build on each other. */
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { Scene } from "../disasters/scene.js";
-import { recover } from "../recovery/lab-scene.js";
-import { harm } from "../truth/catalogue/harms.js";
-import { ourUnits } from "./fault-places.js";
-import { createLab } from "./lab.js";
-import { Operator } from "./operator.js";
+import { Scene } from "../disasters/scene.ts";
+import { recover } from "../recovery/lab-scene.ts";
+import { harm } from "../truth/catalogue/harms.ts";
+import { ourUnits } from "./fault-places.ts";
+import { createLab } from "./lab.ts";
+import { Operator } from "./operator.ts";
 
 let scene: Scene;
 

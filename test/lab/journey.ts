@@ -1,6 +1,6 @@
 /** The short way through three members in containers or pods: form, break, `doctor --fix`, back up, restore. */
 import { expect, test } from "vitest";
-import { said, type Scene } from "./anywhere.js";
+import { said, type Scene } from "./anywhere.ts";
 
 /** The tests build on each other. */
 export function journeyOf(scene: Scene): void {

@@ -3,11 +3,11 @@ import { readdir, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { Scene } from "../disasters/scene.js";
-import { recover } from "../recovery/lab-scene.js";
-import { partition } from "./faults.js";
-import { createLab, tutorialHosts, type Lab } from "./lab.js";
-import { healthLine, Operator, said } from "./operator.js";
+import { Scene } from "../disasters/scene.ts";
+import { recover } from "../recovery/lab-scene.ts";
+import { partition } from "./faults.ts";
+import { createLab, tutorialHosts, type Lab } from "./lab.ts";
+import { healthLine, Operator, said } from "./operator.ts";
 
 describe("three hosts behind a jump host", () => {
   let lab: Lab;

@@ -4,11 +4,11 @@ import { existsSync } from "node:fs";
 import { mkdir, readFile, rename, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { clients } from "../../scripts/test-clients.mjs";
-import { must } from "./execute.js";
-import { labFolder, project } from "./folders.js";
-import type { LabHost } from "./host.js";
-import { createLab, type Lab, type LabOptions } from "./lab.js";
-import { rootFileSystem } from "./rootfs.js";
+import { must } from "./execute.ts";
+import { labFolder, project } from "./folders.ts";
+import type { LabHost } from "./host.ts";
+import { createLab, type Lab, type LabOptions } from "./lab.ts";
+import { rootFileSystem } from "./rootfs.ts";
 
 export interface Installation {
   readonly name: string;

@@ -1,9 +1,9 @@
 /** What reaches the hosts with their certificates. */
 import { readFile, rm, writeFile } from "node:fs/promises";
 import { expect, onTestFinished, test } from "vitest";
-import { buildByTutorial, tutorialCertificates } from "./by-hand.js";
-import { createLab } from "./lab.js";
-import { Operator, said } from "./operator.js";
+import { buildByTutorial, tutorialCertificates } from "./by-hand.ts";
+import { createLab } from "./lab.ts";
+import { Operator, said } from "./operator.ts";
 
 async function labWith(options: Parameters<typeof Operator.of>[1]) {
   const lab = await createLab();

@@ -4,14 +4,14 @@ import { mkdtempSync } from "node:fs";
 import { readFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect } from "vitest";
-import { etcdFolder } from "../support/etcd-binaries.js";
-import { harm } from "../truth/catalogue/harms.js";
-import { createKubeadmLab, kubectl, untilApiReady } from "./by-kubeadm.js";
-import type { Ended } from "./execute.js";
-import { staticPods } from "./fault-places.js";
-import type { LabHost } from "./host.js";
-import type { Lab } from "./lab.js";
-import { Operator, said } from "./operator.js";
+import { etcdFolder } from "../support/etcd-binaries.ts";
+import { harm } from "../truth/catalogue/harms.ts";
+import { createKubeadmLab, kubectl, untilApiReady } from "./by-kubeadm.ts";
+import type { Ended } from "./execute.ts";
+import { staticPods } from "./fault-places.ts";
+import type { LabHost } from "./host.ts";
+import type { Lab } from "./lab.ts";
+import { Operator, said } from "./operator.ts";
 
 export const manifests = "/etc/kubernetes/manifests";
 

@@ -1,11 +1,11 @@
 /** A namespace is deleted, and etcd's history is compacted. With no backup, only the WAL has its objects. */
 import { rm } from "node:fs/promises";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { needClients } from "../recovery/real-clients.js";
-import { createKubeadmLab, kubectl } from "./by-kubeadm.js";
-import { tutorialHosts, type Lab } from "./lab.js";
-import { OnTheHost } from "./on-the-host.js";
-import { Operator, said } from "./operator.js";
+import { needClients } from "../recovery/real-clients.ts";
+import { createKubeadmLab, kubectl } from "./by-kubeadm.ts";
+import { tutorialHosts, type Lab } from "./lab.ts";
+import { OnTheHost } from "./on-the-host.ts";
+import { Operator, said } from "./operator.ts";
 
 needClients();
 

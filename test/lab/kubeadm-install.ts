@@ -2,10 +2,10 @@
 import { copyFile, mkdir, writeFile } from "node:fs/promises";
 import { basename, join } from "node:path";
 import { stringify } from "yaml";
-import { clients } from "../recovery/real-clients.js";
-import { etcdFolder } from "../support/etcd-binaries.js";
-import { project } from "./folders.js";
-import type { LabHost } from "./host.js";
+import { clients } from "../recovery/real-clients.ts";
+import { etcdFolder } from "../support/etcd-binaries.ts";
+import { project } from "./folders.ts";
+import type { LabHost } from "./host.ts";
 
 export const kubernetesVersion = "v1.34.3";
 export const imageRepository = "registry.example";

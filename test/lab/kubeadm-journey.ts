@@ -1,11 +1,11 @@
 /** quorate on the only node of a kubeadm cluster, without a file or SSH. kubectl judges. */
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { harm } from "../truth/catalogue/harms.js";
-import { createKubeadmLab, kubectl } from "./by-kubeadm.js";
-import { until } from "./execute.js";
-import { staticPods } from "./fault-places.js";
-import { tutorialHosts, type Lab } from "./lab.js";
-import { OnTheHost } from "./on-the-host.js";
+import { harm } from "../truth/catalogue/harms.ts";
+import { createKubeadmLab, kubectl } from "./by-kubeadm.ts";
+import { until } from "./execute.ts";
+import { staticPods } from "./fault-places.ts";
+import { tutorialHosts, type Lab } from "./lab.ts";
+import { OnTheHost } from "./on-the-host.ts";
 
 /** @param afterStart declares further tests, which get the node while it is still healthy */
 export function kubeadmJourney(etcd: string, afterStart?: (node: () => OnTheHost) => void): void {

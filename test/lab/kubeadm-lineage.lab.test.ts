@@ -3,12 +3,12 @@ import { readFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { parse } from "yaml";
-import { needClients } from "../recovery/real-clients.js";
-import { etcdFolder } from "../support/etcd-binaries.js";
-import { untilApiReady } from "./by-kubeadm.js";
-import type { LabHost } from "./host.js";
-import { eventually, KubeadmCluster, loseData, manifests, pidsOf } from "./kubeadm-cluster.js";
-import { said } from "./operator.js";
+import { needClients } from "../recovery/real-clients.ts";
+import { etcdFolder } from "../support/etcd-binaries.ts";
+import { untilApiReady } from "./by-kubeadm.ts";
+import type { LabHost } from "./host.ts";
+import { eventually, KubeadmCluster, loseData, manifests, pidsOf } from "./kubeadm-cluster.ts";
+import { said } from "./operator.ts";
 
 let cluster: KubeadmCluster;
 let first: LabHost;

@@ -4,12 +4,12 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { parse, stringify } from "yaml";
-import { createKubeadmLab, kubectl, untilApiReady } from "./by-kubeadm.js";
-import { until, type Ended } from "./execute.js";
-import type { LabHost } from "./host.js";
-import { prepareNode } from "./kubeadm-install.js";
-import { createLab, type Lab } from "./lab.js";
-import { Operator, said } from "./operator.js";
+import { createKubeadmLab, kubectl, untilApiReady } from "./by-kubeadm.ts";
+import { until, type Ended } from "./execute.ts";
+import type { LabHost } from "./host.ts";
+import { prepareNode } from "./kubeadm-install.ts";
+import { createLab, type Lab } from "./lab.ts";
+import { Operator, said } from "./operator.ts";
 
 const minutes = 60_000;
 

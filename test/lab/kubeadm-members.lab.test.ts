@@ -1,12 +1,12 @@
 /** Trouble with one member of a cluster of kubeadm, while clients use another node. The tests build on each other. */
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { needClients } from "../recovery/real-clients.js";
-import { isApiReady, untilApiReady } from "./by-kubeadm.js";
-import type { LabHost } from "./host.js";
-import { eventually, KubeadmCluster, loseData, manifests } from "./kubeadm-cluster.js";
-import { joinNode } from "./kubeadm-install.js";
-import { openWatch } from "./kubeadm-watch.js";
-import { said } from "./operator.js";
+import { needClients } from "../recovery/real-clients.ts";
+import { isApiReady, untilApiReady } from "./by-kubeadm.ts";
+import type { LabHost } from "./host.ts";
+import { eventually, KubeadmCluster, loseData, manifests } from "./kubeadm-cluster.ts";
+import { joinNode } from "./kubeadm-install.ts";
+import { openWatch } from "./kubeadm-watch.ts";
+import { said } from "./operator.ts";
 
 let cluster: KubeadmCluster;
 

@@ -1,10 +1,10 @@
 /** A cluster of kubeadm without a quorum. The tests build on each other. */
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { needClients } from "../recovery/real-clients.js";
-import { harm } from "../truth/catalogue/harms.js";
-import { staticPods } from "./fault-places.js";
-import { eventually, KubeadmCluster, nameOnlyItself } from "./kubeadm-cluster.js";
-import { openWatch, resume } from "./kubeadm-watch.js";
+import { needClients } from "../recovery/real-clients.ts";
+import { harm } from "../truth/catalogue/harms.ts";
+import { staticPods } from "./fault-places.ts";
+import { eventually, KubeadmCluster, nameOnlyItself } from "./kubeadm-cluster.ts";
+import { openWatch, resume } from "./kubeadm-watch.ts";
 
 let cluster: KubeadmCluster;
 

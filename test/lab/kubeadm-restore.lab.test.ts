@@ -3,12 +3,12 @@ import { rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { parse } from "yaml";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { needClients } from "../recovery/real-clients.js";
-import { fillQuota } from "../truth/catalogue/faults.js";
-import { kubectl } from "./by-kubeadm.js";
-import { eventually, KubeadmCluster, manifests } from "./kubeadm-cluster.js";
-import { openWatch, resume } from "./kubeadm-watch.js";
-import { said } from "./operator.js";
+import { needClients } from "../recovery/real-clients.ts";
+import { fillQuota } from "../truth/catalogue/faults.ts";
+import { kubectl } from "./by-kubeadm.ts";
+import { eventually, KubeadmCluster, manifests } from "./kubeadm-cluster.ts";
+import { openWatch, resume } from "./kubeadm-watch.ts";
+import { said } from "./operator.ts";
 
 let cluster: KubeadmCluster;
 

@@ -3,15 +3,15 @@ import { once } from "node:events";
 import { appendFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { textNow } from "../../src/base/files/if-there.js";
-import type { Advice } from "../../src/engine/diagnosis/advice/advice.js";
-import type { Diagnosis } from "../../src/engine/diagnosis/diagnosis.js";
-import type { ClusterVerdict } from "../../src/engine/observe/verdict.js";
-import type { CertificateRow } from "../../src/jobs/certs/certificate-rows.js";
-import { createKubeadmLab } from "./by-kubeadm.js";
-import type { LabHost } from "./host.js";
-import type { Lab } from "./lab.js";
-import { Operator, said } from "./operator.js";
+import { textNow } from "../../src/base/files/if-there.ts";
+import type { Advice } from "../../src/engine/diagnosis/advice/advice.ts";
+import type { Diagnosis } from "../../src/engine/diagnosis/diagnosis.ts";
+import type { ClusterVerdict } from "../../src/engine/observe/verdict.ts";
+import type { CertificateRow } from "../../src/jobs/certs/certificate-rows.ts";
+import { createKubeadmLab } from "./by-kubeadm.ts";
+import type { LabHost } from "./host.ts";
+import type { Lab } from "./lab.ts";
+import { Operator, said } from "./operator.ts";
 
 const manifests = "/etc/kubernetes/manifests";
 

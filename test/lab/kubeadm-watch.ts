@@ -1,7 +1,7 @@
 /** A watch on the ConfigMaps of the namespace shop, as a controller holds one. */
-import { kubectl } from "./by-kubeadm.js";
-import type { LabHost } from "./host.js";
-import { eventually } from "./kubeadm-cluster.js";
+import { kubectl } from "./by-kubeadm.ts";
+import type { LabHost } from "./host.ts";
+import { eventually } from "./kubeadm-cluster.ts";
 
 const path = "/api/v1/namespaces/shop/configmaps";
 

@@ -2,11 +2,11 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { needClients } from "../recovery/real-clients.js";
-import { harm } from "../truth/catalogue/harms.js";
-import { staticPods } from "./fault-places.js";
-import { eventually, KubeadmCluster, manifestsOf, nameOnlyItself, pidsOf } from "./kubeadm-cluster.js";
-import { openWatch, resume } from "./kubeadm-watch.js";
+import { needClients } from "../recovery/real-clients.ts";
+import { harm } from "../truth/catalogue/harms.ts";
+import { staticPods } from "./fault-places.ts";
+import { eventually, KubeadmCluster, manifestsOf, nameOnlyItself, pidsOf } from "./kubeadm-cluster.ts";
+import { openWatch, resume } from "./kubeadm-watch.ts";
 
 let cluster: KubeadmCluster;
 

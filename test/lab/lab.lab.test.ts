@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { fillDisk, heal, mendDisk, noExec, partition, readOnly } from "./faults.js";
-import { createLab, type Lab } from "./lab.js";
+import { fillDisk, heal, mendDisk, noExec, partition, readOnly } from "./faults.ts";
+import { createLab, type Lab } from "./lab.ts";
 
 describe("a lab", () => {
   let lab: Lab;

@@ -6,11 +6,11 @@
 import { spawn, type ChildProcess } from "node:child_process";
 import { mkdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { execute, must, type Ended, type ExecuteOptions } from "./execute.js";
-import { LabHost } from "./host.js";
-import { claimLab, removeLab, removeLeftovers } from "./leftovers.js";
-import { inside, createNetwork } from "./network.js";
-import { debian13, rootFileSystem } from "./rootfs.js";
+import { execute, must, type Ended, type ExecuteOptions } from "./execute.ts";
+import { LabHost } from "./host.ts";
+import { claimLab, removeLab, removeLeftovers } from "./leftovers.ts";
+import { inside, createNetwork } from "./network.ts";
+import { debian13, rootFileSystem } from "./rootfs.ts";
 
 /** The three machines of the tutorial: two subnets with a router between them. */
 export const tutorialHosts = [

@@ -2,13 +2,13 @@
 import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { beforeAll, expect, it, onTestFinished } from "vitest";
-import { openLedger } from "../../src/adapters/records/folder-ledger.js";
-import { quickMain } from "../releases/bundle-release.js";
-import { ofEarlierReleases, ofLastRelease } from "../releases/each-release.js";
-import { buildLastRelease, buildReleases, isFrom, type Release } from "../releases/releases.js";
-import { createLab } from "./lab.js";
-import { expectExit, hostsNamed, urlsOf } from "./listed-clients.js";
-import { Operator, said } from "./operator.js";
+import { openLedger } from "../../src/adapters/records/folder-ledger.ts";
+import { quickMain } from "../releases/bundle-release.ts";
+import { ofEarlierReleases, ofLastRelease } from "../releases/each-release.ts";
+import { buildLastRelease, buildReleases, isFrom, type Release } from "../releases/releases.ts";
+import { createLab } from "./lab.ts";
+import { expectExit, hostsNamed, urlsOf } from "./listed-clients.ts";
+import { Operator, said } from "./operator.ts";
 
 const fileWith = (fields: string) =>
   `allow-single: true\nclients: { flannel: { hosts: [n1], unit: flanneld${fields} } }`;

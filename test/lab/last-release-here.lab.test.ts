@@ -1,8 +1,8 @@
 /** What the last release's repair on this machine has stored. */
 import { beforeAll } from "vitest";
-import { ofLastRelease } from "../releases/each-release.js";
-import { buildLastRelease } from "../releases/releases.js";
-import { ownersUnitOf } from "../releases/suites/owners-unit.js";
+import { ofLastRelease } from "../releases/each-release.ts";
+import { buildLastRelease } from "../releases/releases.ts";
+import { ownersUnitOf } from "../releases/suites/owners-unit.ts";
 
 beforeAll(() => buildLastRelease());
 

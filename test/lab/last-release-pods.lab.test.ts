@@ -1,10 +1,10 @@
 /** What the last release's repairs have stored on a pod's volume, and in its annotation. */
 import { beforeAll } from "vitest";
-import { ofLastRelease } from "../releases/each-release.js";
-import { buildLastRelease } from "../releases/releases.js";
-import { needClients } from "../recovery/real-clients.js";
-import { volumesIn } from "../releases/suites/volumes.js";
-import { pods } from "../releases/runtimes.js";
+import { ofLastRelease } from "../releases/each-release.ts";
+import { buildLastRelease } from "../releases/releases.ts";
+import { needClients } from "../recovery/real-clients.ts";
+import { volumesIn } from "../releases/suites/volumes.ts";
+import { pods } from "../releases/runtimes.ts";
 
 needClients();
 beforeAll(() => buildLastRelease());

@@ -2,10 +2,10 @@
 import { readFile, writeFile } from "node:fs/promises";
 import { once } from "node:events";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { nothingToDo } from "./change.js";
-import type { LabHost } from "./host.js";
-import { createLab, type Lab } from "./lab.js";
-import { Operator, said } from "./operator.js";
+import { nothingToDo } from "./change.ts";
+import type { LabHost } from "./host.ts";
+import { createLab, type Lab } from "./lab.ts";
+import { Operator, said } from "./operator.ts";
 
 const units = "/etc/systemd/system";
 

@@ -3,14 +3,14 @@ import { rmSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { caseNamed } from "../layouts/generate.js";
-import { layerOfClients, needFlanneld } from "../layouts/programs.js";
-import { runCase } from "../layouts/run-case.js";
-import { Site } from "../layouts/site.js";
-import { needClients } from "../recovery/real-clients.js";
-import { copyBuild } from "../repairs/copy-build.js";
-import { Transcript } from "../repairs/transcript.js";
-import { project } from "./folders.js";
+import { caseNamed } from "../layouts/generate.ts";
+import { layerOfClients, needFlanneld } from "../layouts/programs.ts";
+import { runCase } from "../layouts/run-case.ts";
+import { Site } from "../layouts/site.ts";
+import { needClients } from "../recovery/real-clients.ts";
+import { copyBuild } from "../repairs/copy-build.ts";
+import { Transcript } from "../repairs/transcript.ts";
+import { project } from "./folders.ts";
 
 test("an API server that requires the etcd on its loopback follows when that member moves", async () => {
   needClients();

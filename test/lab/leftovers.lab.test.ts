@@ -2,9 +2,9 @@ import { existsSync } from "node:fs";
 import { readFile, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { expect, test } from "vitest";
-import { must } from "./execute.js";
-import { createLab } from "./lab.js";
-import { removeLeftovers } from "./leftovers.js";
+import { must } from "./execute.ts";
+import { createLab } from "./lab.ts";
+import { removeLeftovers } from "./leftovers.ts";
 
 test("removeLeftovers removes a lab whose process was killed, and keeps one that is in use", async () => {
   const owned = await createLab({ hosts: [{ name: "a", address: "10.64.9.7" }] });

@@ -1,11 +1,11 @@
 import { existsSync } from "node:fs";
 import { mkdir, readdir, readFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { removeControlGroup } from "./cgroup.js";
-import { execute } from "./execute.js";
-import { labFolder } from "./folders.js";
-import { namespaceOf, removeNetwork } from "./network.js";
-import { killHost, startOf } from "./process.js";
+import { removeControlGroup } from "./cgroup.ts";
+import { execute } from "./execute.ts";
+import { labFolder } from "./folders.ts";
+import { namespaceOf, removeNetwork } from "./network.ts";
+import { killHost, startOf } from "./process.ts";
 
 const running = join(labFolder, "running");
 let made = 0;

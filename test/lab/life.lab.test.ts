@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { createLab, type Lab } from "./lab.js";
-import { healthLine, Operator, said } from "./operator.js";
-import { snapshot } from "./snapshot.js";
+import { createLab, type Lab } from "./lab.ts";
+import { healthLine, Operator, said } from "./operator.ts";
+import { snapshot } from "./snapshot.ts";
 
 /** The tutorial's paths, RSA, and keys that are created on the hosts. */
 const tutorial = [

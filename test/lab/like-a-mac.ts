@@ -1,9 +1,9 @@
 /** The operator's side of a Mac, as far as Linux can imitate it: its name, no /proc, few tools, and a long TMPDIR. */
 import { mkdtemp, rm } from "node:fs/promises";
 import { join } from "node:path";
-import { must, type Ended, type ExecuteOptions } from "./execute.js";
-import { project } from "./folders.js";
-import type { Lab } from "./lab.js";
+import { must, type Ended, type ExecuteOptions } from "./execute.ts";
+import { project } from "./folders.ts";
+import type { Lab } from "./lab.ts";
 
 /** As long as a Mac's, which is like /var/folders/zz/zyxvpxvq6csfxvn_n0000000000000/T. mkdtemp adds six characters. */
 const temporaryPrefix = "/tmp/quorate-mac".padEnd(42, "-");

@@ -1,8 +1,8 @@
 /** A data directory that is a symbolic link owned by root, in a cluster file that the operator wrote. */
 import { readFile, writeFile } from "node:fs/promises";
 import { expect, test } from "vitest";
-import { createLab } from "./lab.js";
-import { Operator, said } from "./operator.js";
+import { createLab } from "./lab.ts";
+import { Operator, said } from "./operator.ts";
 
 test("members whose data directory is a link can be started, changed and destroyed, and the link stays", async () => {
   const lab = await createLab();

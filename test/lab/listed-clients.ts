@@ -5,8 +5,8 @@ import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { text } from "node:stream/consumers";
 import { expect } from "vitest";
-import type { Lab } from "./lab.js";
-import { said, type Operator } from "./operator.js";
+import type { Lab } from "./lab.ts";
+import { said, type Operator } from "./operator.ts";
 
 export const hostsNamed = (...names: string[]) => names.map((name, at) => ({ name, address: `10.64.3.${11 + at}` }));
 

@@ -5,14 +5,14 @@
 import { copyFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { afterAll, beforeAll, beforeEach, expect, test } from "vitest";
-import { clientCommand } from "../../src/adapters/host/clients/commands.js";
-import { controls } from "../../src/adapters/host/places/systemd/controls.js";
-import { textOfCall } from "../../src/adapters/host/script-call.js";
-import { parseSpec } from "../../src/cluster-file/load.js";
-import type { LabHost } from "./host.js";
-import { createLab, type Lab } from "./lab.js";
-import { expectExit, hostsNamed } from "./listed-clients.js";
-import { Operator } from "./operator.js";
+import { clientCommand } from "../../src/adapters/host/clients/commands.ts";
+import { controls } from "../../src/adapters/host/places/systemd/controls.ts";
+import { textOfCall } from "../../src/adapters/host/script-call.ts";
+import { parseSpec } from "../../src/cluster-file/load.ts";
+import type { LabHost } from "./host.ts";
+import { createLab, type Lab } from "./lab.ts";
+import { expectExit, hostsNamed } from "./listed-clients.ts";
+import { Operator } from "./operator.ts";
 
 const more = "allow-single: true\nclients: { flannel: { hosts: [n1], unit: flanneld } }\nauth: { enabled: true }";
 const long = 600_000;

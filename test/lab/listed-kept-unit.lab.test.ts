@@ -2,9 +2,9 @@
 import { copyFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
-import { createLab, type Lab } from "./lab.js";
-import { expectExit, hostsNamed } from "./listed-clients.js";
-import { Operator } from "./operator.js";
+import { createLab, type Lab } from "./lab.ts";
+import { expectExit, hostsNamed } from "./listed-clients.ts";
+import { Operator } from "./operator.ts";
 
 const more = "allow-single: true\nclients: { flannel: { hosts: [a] } }\nauth: { enabled: true }";
 

@@ -1,14 +1,14 @@
 /** Two control planes of the real kubeadm follow their etcd through new hosts, a new CA and a restore. */
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { parse } from "yaml";
-import { needClients } from "../recovery/real-clients.js";
-import { isApiReady, kubectl, untilApiReady } from "./by-kubeadm.js";
-import { voters } from "./change.js";
-import type { LabHost } from "./host.js";
-import { initNode, joinNode, prepareNode } from "./kubeadm-install.js";
-import { createLab, type Lab } from "./lab.js";
-import { expectExit, expectServingDuring, hostsNamed, killDuring, urlsOf } from "./listed-clients.js";
-import { Operator } from "./operator.js";
+import { needClients } from "../recovery/real-clients.ts";
+import { isApiReady, kubectl, untilApiReady } from "./by-kubeadm.ts";
+import { voters } from "./change.ts";
+import type { LabHost } from "./host.ts";
+import { initNode, joinNode, prepareNode } from "./kubeadm-install.ts";
+import { createLab, type Lab } from "./lab.ts";
+import { expectExit, expectServingDuring, hostsNamed, killDuring, urlsOf } from "./listed-clients.ts";
+import { Operator } from "./operator.ts";
 
 const [old, fresh] = [
   ["a", "b", "c"],

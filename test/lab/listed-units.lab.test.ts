@@ -5,13 +5,13 @@
 import { copyFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { clients, needClients } from "../recovery/real-clients.js";
-import { voters } from "./change.js";
-import type { LabHost } from "./host.js";
-import { eventually } from "./kubeadm-cluster.js";
-import { createLab, type Lab } from "./lab.js";
-import { expectExit, expectServingDuring, hostsNamed, urlsOf } from "./listed-clients.js";
-import { Operator } from "./operator.js";
+import { clients, needClients } from "../recovery/real-clients.ts";
+import { voters } from "./change.ts";
+import type { LabHost } from "./host.ts";
+import { eventually } from "./kubeadm-cluster.ts";
+import { createLab, type Lab } from "./lab.ts";
+import { expectExit, expectServingDuring, hostsNamed, urlsOf } from "./listed-clients.ts";
+import { Operator } from "./operator.ts";
 
 const [old, fresh] = [
   ["a", "b", "c"],

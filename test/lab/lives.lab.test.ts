@@ -2,11 +2,11 @@
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { lifeNamed } from "../edits/lives/generate.js";
-import { runLife } from "../edits/lives/run-life.js";
-import { Site } from "../edits/lives/site.js";
-import { Transcript } from "../repairs/transcript.js";
-import { project } from "./folders.js";
+import { lifeNamed } from "../edits/lives/generate.ts";
+import { runLife } from "../edits/lives/run-life.ts";
+import { Site } from "../edits/lives/site.ts";
+import { Transcript } from "../repairs/transcript.ts";
+import { project } from "./folders.ts";
 
 test("a cluster starts beside a disk with little room, replaces a read-only host, and ends a killed restore", async () => {
   const life = lifeNamed("gate", 0);

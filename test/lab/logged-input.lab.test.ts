@@ -2,9 +2,9 @@
 import { appendFile, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { openssl, opensslCa, opensslLeaf } from "../pki/openssl.js";
-import { createLab } from "./lab.js";
-import { Operator, said } from "./operator.js";
+import { openssl, opensslCa, opensslLeaf } from "../pki/openssl.ts";
+import { createLab } from "./lab.ts";
+import { Operator, said } from "./operator.ts";
 
 /** Only the first of the hosts records its input. */
 async function withLog() {

@@ -1,10 +1,10 @@
 /** A member that has lost its data stays down, also through systemd's automatic restart, which from 254 on is special. */
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { heldUnit, releasedUnit } from "../../src/engine/observe/held-unit.js";
-import { members, nothingToDo } from "./change.js";
-import type { LabHost } from "./host.js";
-import { createLab, type Lab } from "./lab.js";
-import { Operator } from "./operator.js";
+import { heldUnit, releasedUnit } from "../../src/engine/observe/held-unit.ts";
+import { members, nothingToDo } from "./change.ts";
+import type { LabHost } from "./host.ts";
+import { createLab, type Lab } from "./lab.ts";
+import { Operator } from "./operator.ts";
 
 const unit = "/etc/systemd/system/etcd.service";
 const data = "/var/lib/etcd";

@@ -2,12 +2,12 @@
 import { readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { copyBuild } from "../repairs/copy-build.js";
-import { Clusters } from "../repairs/mistakes/cluster.js";
-import { caseNamed } from "../repairs/mistakes/generate.js";
-import { afterOneRound, runCase } from "../repairs/mistakes/run-case.js";
-import { Transcript } from "../repairs/transcript.js";
-import { project } from "./folders.js";
+import { copyBuild } from "../repairs/copy-build.ts";
+import { Clusters } from "../repairs/mistakes/cluster.ts";
+import { caseNamed } from "../repairs/mistakes/generate.ts";
+import { afterOneRound, runCase } from "../repairs/mistakes/run-case.ts";
+import { Transcript } from "../repairs/transcript.ts";
+import { project } from "./folders.ts";
 
 let build: string;
 let clusters: Clusters;

@@ -1,4 +1,4 @@
-import { execute, must } from "./execute.js";
+import { execute, must } from "./execute.ts";
 
 /** The first 24 bits of an IPv4 address, which identify a subnet of the lab. */
 const subnetOf = (address: string): string => address.split(".").slice(0, 3).join(".");

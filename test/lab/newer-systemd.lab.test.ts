@@ -1,8 +1,8 @@
 /** What differs between the systemd of Debian 12 and that of Debian 13. Each host's own systemd is the judge. */
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { environmentFileOf } from "../../src/adapters/host/places/systemd/environment-file.js";
-import { createLab, type Lab } from "./lab.js";
-import { Operator, said } from "./operator.js";
+import { environmentFileOf } from "../../src/adapters/host/places/systemd/environment-file.ts";
+import { createLab, type Lab } from "./lab.ts";
+import { Operator, said } from "./operator.ts";
 
 const newer = "etcd-host1";
 const dropIns = "/etc/systemd/system/etcd.service.d";

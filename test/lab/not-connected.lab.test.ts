@@ -2,12 +2,12 @@
 import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { leadBy } from "./change.js";
-import { must } from "./execute.js";
-import type { LabHost } from "./host.js";
-import { createLab, type Lab } from "./lab.js";
-import { inside, namespaceOf } from "./network.js";
-import { healthLine, Operator, said } from "./operator.js";
+import { leadBy } from "./change.ts";
+import { must } from "./execute.ts";
+import type { LabHost } from "./host.ts";
+import { createLab, type Lab } from "./lab.ts";
+import { inside, namespaceOf } from "./network.ts";
+import { healthLine, Operator, said } from "./operator.ts";
 
 interface Cause {
   readonly label: string;

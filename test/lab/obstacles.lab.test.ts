@@ -1,10 +1,10 @@
 /** What would stop the join of a member in its owner's unit is found while that member is still listed. */
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { heal, partition } from "./faults.js";
-import { said } from "./operator.js";
-import { SetUpCluster } from "./set-ups/cluster.js";
-import { withoutBootstrapFlags } from "./set-ups/on-hosts.js";
-import { Shell } from "./set-ups/shell.js";
+import { heal, partition } from "./faults.ts";
+import { said } from "./operator.ts";
+import { SetUpCluster } from "./set-ups/cluster.ts";
+import { withoutBootstrapFlags } from "./set-ups/on-hosts.ts";
+import { Shell } from "./set-ups/shell.ts";
 
 let cluster: SetUpCluster;
 

@@ -1,9 +1,9 @@
 /** An operator who has logged in on a member's host, and runs quorate there without a file. */
 import { expect } from "vitest";
-import { until, type Ended } from "./execute.js";
-import type { LabHost } from "./host.js";
-import { installQuorate } from "./operator-machine.js";
-import { said } from "./operator.js";
+import { until, type Ended } from "./execute.ts";
+import type { LabHost } from "./host.ts";
+import { installQuorate } from "./operator-machine.ts";
+import { said } from "./operator.ts";
 
 export const programs = "/opt/quorate/3.5.30";
 

@@ -1,10 +1,10 @@
 /** Makes a host of the lab the operator's machine. */
 import { mkdir } from "node:fs/promises";
 import { join } from "node:path";
-import { etcdFolder } from "../support/etcd-binaries.js";
-import { must } from "./execute.js";
-import { project } from "./folders.js";
-import type { LabHost } from "./host.js";
+import { etcdFolder } from "../support/etcd-binaries.ts";
+import { must } from "./execute.ts";
+import { project } from "./folders.ts";
+import type { LabHost } from "./host.ts";
 
 /** What Node needs beyond the libraries of a minimal host. The lab's hosts lack it, so the executable is tried without. */
 export async function libatomicOfNode(): Promise<string> {

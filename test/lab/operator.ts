@@ -4,13 +4,13 @@ import { mkdtempSync } from "node:fs";
 import { writeFile } from "node:fs/promises";
 import type { ChildProcess } from "node:child_process";
 import { join } from "node:path";
-import { etcdFolder } from "../support/etcd-binaries.js";
-import type { Ended, ExecuteOptions } from "./execute.js";
-import { labFolder, project } from "./folders.js";
-import type { Lab } from "./lab.js";
-import { crashingQuorate } from "../support/crashing.js";
-import { plainOutput } from "../support/plain-output.js";
-import { acceptingWeakRoles } from "../support/weak-roles.js";
+import { etcdFolder } from "../support/etcd-binaries.ts";
+import type { Ended, ExecuteOptions } from "./execute.ts";
+import { labFolder, project } from "./folders.ts";
+import type { Lab } from "./lab.ts";
+import { crashingQuorate } from "../support/crashing.ts";
+import { plainOutput } from "../support/plain-output.ts";
+import { acceptingWeakRoles } from "../support/weak-roles.ts";
 
 export interface OperatorOptions {
   /** Exact etcd version; one whose binaries the tests have. */

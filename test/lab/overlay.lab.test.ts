@@ -1,9 +1,9 @@
 /** Containers in an overlay network, to which their host has no route. etcdctl judges. */
 import { afterAll, describe, expect, test } from "vitest";
-import { needClients } from "../recovery/real-clients.js";
-import { password, said, Scene } from "./anywhere.js";
-import { createDockerLab } from "./by-docker.js";
-import { journeyOf } from "./journey.js";
+import { needClients } from "../recovery/real-clients.ts";
+import { password, said, Scene } from "./anywhere.ts";
+import { createDockerLab } from "./by-docker.ts";
+import { journeyOf } from "./journey.ts";
 
 needClients();
 const site = await createDockerLab();

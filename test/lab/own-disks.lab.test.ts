@@ -1,9 +1,9 @@
 /** Members whose directories for data and WAL are mount points, which cannot be renamed. */
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { harm } from "../truth/catalogue/harms.js";
-import { ourUnits } from "./fault-places.js";
-import { createLab, type Lab } from "./lab.js";
-import { Operator, said } from "./operator.js";
+import { harm } from "../truth/catalogue/harms.ts";
+import { ourUnits } from "./fault-places.ts";
+import { createLab, type Lab } from "./lab.ts";
+import { Operator, said } from "./operator.ts";
 
 const more = "allow-even: true\npaths: { wal: /srv/wal }";
 

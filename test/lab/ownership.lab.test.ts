@@ -2,13 +2,13 @@
 import { appendFile, copyFile, mkdir, readFile, rm, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { kubeadmPod } from "../adopt/layouts.js";
-import { etcdFolder } from "../support/etcd-binaries.js";
-import { trust } from "./adopt-each.js";
-import { tutorialCertificates } from "./by-hand.js";
-import { until } from "./execute.js";
-import { createLab, type Lab } from "./lab.js";
-import { Operator, said } from "./operator.js";
+import { kubeadmPod } from "../adopt/layouts.ts";
+import { etcdFolder } from "../support/etcd-binaries.ts";
+import { trust } from "./adopt-each.ts";
+import { tutorialCertificates } from "./by-hand.ts";
+import { until } from "./execute.ts";
+import { createLab, type Lab } from "./lab.ts";
+import { Operator, said } from "./operator.ts";
 
 const manifest = "/etc/kubernetes/manifests/etcd.yaml";
 const slice = `kubepods-pod${"1f".repeat(16)}.slice`;

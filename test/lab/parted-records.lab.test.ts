@@ -2,12 +2,12 @@
 import { cpSync } from "node:fs";
 import { join } from "node:path";
 import { beforeAll, expect, onTestFinished, test } from "vitest";
-import { quickMain } from "../releases/bundle-release.js";
-import { ofRelease } from "../releases/each-release.js";
-import { buildLastRelease } from "../releases/releases.js";
-import { createLab } from "./lab.js";
-import { expectExit } from "./listed-clients.js";
-import { Operator } from "./operator.js";
+import { quickMain } from "../releases/bundle-release.ts";
+import { ofRelease } from "../releases/each-release.ts";
+import { buildLastRelease } from "../releases/releases.ts";
+import { createLab } from "./lab.ts";
+import { expectExit } from "./listed-clients.ts";
+import { Operator } from "./operator.ts";
 
 interface Listing {
   certificates: { use: string; revoked?: object }[];

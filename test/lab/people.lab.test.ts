@@ -2,10 +2,10 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { openssl } from "../pki/openssl.js";
-import { createLab, tutorialHosts, type Lab } from "./lab.js";
-import { expectExit } from "./listed-clients.js";
-import { Operator, said } from "./operator.js";
+import { openssl } from "../pki/openssl.ts";
+import { createLab, tutorialHosts, type Lab } from "./lab.ts";
+import { expectExit } from "./listed-clients.ts";
+import { Operator, said } from "./operator.ts";
 
 describe("a runner with an export of its own", () => {
   const members = tutorialHosts.map(({ name }) => name);

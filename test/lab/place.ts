@@ -2,10 +2,10 @@
 import { mkdtempSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
-import { crashingQuorate } from "../support/crashing.js";
-import { etcdFolder } from "../support/etcd-binaries.js";
-import { plainOutput } from "../support/plain-output.js";
-import { testAuthority } from "../support/test-certificates.js";
+import { crashingQuorate } from "../support/crashing.ts";
+import { etcdFolder } from "../support/etcd-binaries.ts";
+import { plainOutput } from "../support/plain-output.ts";
+import { testAuthority } from "../support/test-certificates.ts";
 import {
   insist,
   keysOf,
@@ -14,16 +14,16 @@ import {
   untilServing,
   type Keys,
   type ListedMember,
-} from "../truth/catalogue/etcdctl.js";
-import { faults, fillerKey } from "../truth/catalogue/faults.js";
-import { harm, harms } from "../truth/catalogue/harms.js";
-import type { WithEtcdctl, WithFiles } from "../truth/catalogue/place.js";
-import { until, type Ended, type ExecuteOptions } from "./execute.js";
-import { seenFromHere } from "./fault-places.js";
-import { labFolder, project } from "./folders.js";
-import { quorateLikeOnMac } from "./like-a-mac.js";
-import type { LabHost } from "./host.js";
-import type { Lab } from "./lab.js";
+} from "../truth/catalogue/etcdctl.ts";
+import { faults, fillerKey } from "../truth/catalogue/faults.ts";
+import { harm, harms } from "../truth/catalogue/harms.ts";
+import type { WithEtcdctl, WithFiles } from "../truth/catalogue/place.ts";
+import { until, type Ended, type ExecuteOptions } from "./execute.ts";
+import { seenFromHere } from "./fault-places.ts";
+import { labFolder, project } from "./folders.ts";
+import { quorateLikeOnMac } from "./like-a-mac.ts";
+import type { LabHost } from "./host.ts";
+import type { Lab } from "./lab.ts";
 
 export interface PlaceOptions {
   /** The operator's machine imitates a Mac. */

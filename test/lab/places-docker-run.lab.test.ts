@@ -1,4 +1,4 @@
-import { faultsOn } from "../truth/catalogue/proof.js";
-import { dockerRun } from "./set-ups/in-containers.js";
+import { faultsOn } from "../truth/catalogue/proof.ts";
+import { dockerRun } from "./set-ups/in-containers.ts";
 
 faultsOn(dockerRun);

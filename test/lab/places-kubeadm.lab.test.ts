@@ -1,12 +1,12 @@
 /** Repairs on three nodes of kubeadm, without a cluster file. etcdctl, kubectl and the nodes' files judge. */
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { needClients } from "../recovery/real-clients.js";
-import { harm } from "../truth/catalogue/harms.js";
-import { staticPods } from "./fault-places.js";
-import type { LabHost } from "./host.js";
-import { KubeadmCluster, loseData } from "./kubeadm-cluster.js";
-import { OnTheHost } from "./on-the-host.js";
-import { slowlyUntil } from "./place.js";
+import { needClients } from "../recovery/real-clients.ts";
+import { harm } from "../truth/catalogue/harms.ts";
+import { staticPods } from "./fault-places.ts";
+import type { LabHost } from "./host.ts";
+import { KubeadmCluster, loseData } from "./kubeadm-cluster.ts";
+import { OnTheHost } from "./on-the-host.ts";
+import { slowlyUntil } from "./place.ts";
 
 needClients();
 

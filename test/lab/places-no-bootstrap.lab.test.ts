@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
-import { harm, harms } from "../truth/catalogue/harms.js";
-import { faultsOn, runRepair } from "../truth/catalogue/proof.js";
-import { slowlyUntil } from "./place.js";
-import { withoutBootstrapFlags } from "./set-ups/on-hosts.js";
-import { pidFile, Shell } from "./set-ups/shell.js";
+import { harm, harms } from "../truth/catalogue/harms.ts";
+import { faultsOn, runRepair } from "../truth/catalogue/proof.ts";
+import { slowlyUntil } from "./place.ts";
+import { withoutBootstrapFlags } from "./set-ups/on-hosts.ts";
+import { pidFile, Shell } from "./set-ups/shell.ts";
 
 // The files `repairs-*` have a damaged WAL and a lost quorum without bootstrap flags.
 const scene = faultsOn(withoutBootstrapFlags, []);

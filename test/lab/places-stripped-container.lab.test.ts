@@ -1,4 +1,4 @@
-import { faultsOn } from "../truth/catalogue/proof.js";
-import { strippedContainer } from "./set-ups/in-containers.js";
+import { faultsOn } from "../truth/catalogue/proof.ts";
+import { strippedContainer } from "./set-ups/in-containers.ts";
 
 faultsOn(strippedContainer, ["a damaged database"]);

@@ -1,4 +1,4 @@
-import { faultsOn } from "../truth/catalogue/proof.js";
-import { kubesprayWrapper } from "./set-ups/in-containers.js";
+import { faultsOn } from "../truth/catalogue/proof.ts";
+import { kubesprayWrapper } from "./set-ups/in-containers.ts";
 
 faultsOn(kubesprayWrapper);

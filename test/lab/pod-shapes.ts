@@ -1,5 +1,5 @@
 /** What other people put around a StatefulSet of etcd: quotas, admission, and a chart's stop hook. */
-import { busyboxImage, etcdImage, type Image } from "./images.js";
+import { busyboxImage, etcdImage, type Image } from "./images.ts";
 
 /** As the images of most charts, it has a shell. */
 export const etcdWithShell = (version: string): Image => ({

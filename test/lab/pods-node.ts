@@ -1,11 +1,11 @@
 /** One kubeadm node that runs ordinary pods. A change of this file makes its disk anew. */
 import { copyFile } from "node:fs/promises";
 import { join } from "node:path";
-import { clients } from "../recovery/real-clients.js";
-import { project } from "./folders.js";
-import type { Installation } from "./kept-disks.js";
-import { initNode, prepareNode } from "./kubeadm-install.js";
-import { tutorialHosts } from "./lab.js";
+import { clients } from "../recovery/real-clients.ts";
+import { project } from "./folders.ts";
+import type { Installation } from "./kept-disks.ts";
+import { initNode, prepareNode } from "./kubeadm-install.ts";
+import { tutorialHosts } from "./lab.ts";
 
 const etcd = "3.5.30";
 /** After a boot, a controller would first wait for the end of its own former lease. */

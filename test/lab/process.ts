@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from "node:fs";
-import { report } from "../runner/report.js";
-import { until } from "./execute.js";
+import { report } from "../runner/report.ts";
+import { until } from "./execute.ts";
 
 /** When a process was started, in clock ticks since the machine booted; undefined when there is none of this pid. */
 export function startOf(pid: number): string | undefined {

@@ -1,9 +1,9 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { createLab, type Lab } from "./lab.js";
-import { expectExit } from "./listed-clients.js";
-import { healthLine, Operator, said } from "./operator.js";
+import { createLab, type Lab } from "./lab.ts";
+import { expectExit } from "./listed-clients.ts";
+import { healthLine, Operator, said } from "./operator.ts";
 
 describe("an operator's records", () => {
   const secured = { more: "auth: { enabled: true }" };

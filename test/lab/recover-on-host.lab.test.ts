@@ -3,11 +3,11 @@ import { createHash } from "node:crypto";
 import { once } from "node:events";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { diagnosisIn } from "../recovery/output.js";
-import { until } from "../support/until.js";
-import type { LabHost } from "./host.js";
-import { createLab, type Lab } from "./lab.js";
-import { Operator, said } from "./operator.js";
+import { diagnosisIn } from "../recovery/output.ts";
+import { until } from "../support/until.ts";
+import type { LabHost } from "./host.ts";
+import { createLab, type Lab } from "./lab.ts";
+import { Operator, said } from "./operator.ts";
 
 /** They do not compress, and fill one segment of the WAL and a little of the next. */
 const values = 68;

@@ -1,5 +1,5 @@
 /** One of three units loses its data or its host, and the others keep their quorum. */
-import { fixedCases } from "../repairs/fixed-cases.js";
+import { fixedCases } from "../repairs/fixed-cases.ts";
 
 const secured = "bootstrap=existing,security=mutual,victims=last";
 

@@ -1,5 +1,5 @@
 /** All hosts are replaced, and etcd has already started on the new ones. */
-import { fixedCases } from "../repairs/fixed-cases.js";
+import { fixedCases } from "../repairs/fixed-cases.ts";
 
 fixedCases("units", {
   "members that have each begun alone":

@@ -1,6 +1,6 @@
 /** Two of three pods lose their data. */
-import { needClients } from "../recovery/real-clients.js";
-import { fixedCases } from "../repairs/fixed-cases.js";
+import { needClients } from "../recovery/real-clients.ts";
+import { fixedCases } from "../repairs/fixed-cases.ts";
 
 needClients();
 

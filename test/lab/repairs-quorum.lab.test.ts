@@ -1,5 +1,5 @@
 /** Two or all of three units lose their data. */
-import { fixedCases } from "../repairs/fixed-cases.js";
+import { fixedCases } from "../repairs/fixed-cases.ts";
 
 const secured = "bootstrap=existing,security=mutual,version=3.5.30";
 

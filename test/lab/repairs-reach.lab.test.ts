@@ -2,16 +2,16 @@
 import { readdirSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { buildCluster } from "../repairs/build-cluster.js";
-import { labOfFile } from "../repairs/fixed-cases.js";
-import { plainTraits, withTraits } from "../repairs/generate.js";
-import { judgeMembers } from "../repairs/judge.js";
-import { stageFault } from "../repairs/stage-fault.js";
-import { inNetworkOf } from "../repairs/units/host-circumstances.js";
-import type { Hosts } from "../repairs/units/hosts.js";
-import { writeBeforeBackup } from "../repairs/writes.js";
-import { untilServing } from "../truth/catalogue/etcdctl.js";
-import { must } from "./execute.js";
+import { buildCluster } from "../repairs/build-cluster.ts";
+import { labOfFile } from "../repairs/fixed-cases.ts";
+import { plainTraits, withTraits } from "../repairs/generate.ts";
+import { judgeMembers } from "../repairs/judge.ts";
+import { stageFault } from "../repairs/stage-fault.ts";
+import { inNetworkOf } from "../repairs/units/host-circumstances.ts";
+import type { Hosts } from "../repairs/units/hosts.ts";
+import { writeBeforeBackup } from "../repairs/writes.ts";
+import { untilServing } from "../truth/catalogue/etcdctl.ts";
+import { must } from "./execute.ts";
 
 const lab = labOfFile("units");
 

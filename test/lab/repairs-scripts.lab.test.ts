@@ -1,5 +1,5 @@
 /** A shell script starts each member, and changes the member list unless it finds its files beside the data. */
-import { fixedCases } from "../repairs/fixed-cases.js";
+import { fixedCases } from "../repairs/fixed-cases.ts";
 
 fixedCases("units", {
   "the loss of all data and of member_id": "script=member-id,victims=all,fault=emptied,version=3.6.16",

@@ -3,10 +3,10 @@ import { readFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { parseDocument } from "yaml";
-import { buildByTutorial, tutorialCertificates } from "./by-hand.js";
-import { heal, partition } from "./faults.js";
-import { createLab, tutorialHosts, type Lab } from "./lab.js";
-import { Operator, said } from "./operator.js";
+import { buildByTutorial, tutorialCertificates } from "./by-hand.ts";
+import { heal, partition } from "./faults.ts";
+import { createLab, tutorialHosts, type Lab } from "./lab.ts";
+import { Operator, said } from "./operator.ts";
 
 let lab: Lab;
 let operator: Operator;

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { createLab, type Lab } from "./lab.js";
-import { Operator, said } from "./operator.js";
+import { createLab, type Lab } from "./lab.ts";
+import { Operator, said } from "./operator.ts";
 
 let lab: Lab;
 let operator: Operator;

@@ -2,8 +2,8 @@ import { createHash } from "node:crypto";
 import { existsSync } from "node:fs";
 import { mkdir, readFile, rename, rm } from "node:fs/promises";
 import { join } from "node:path";
-import { execute, must } from "./execute.js";
-import { labFolder, project } from "./folders.js";
+import { execute, must } from "./execute.ts";
+import { labFolder, project } from "./folders.ts";
 
 const usual = [
   "systemd-sysv", "openssh-server", "iproute2", "dbus", "ca-certificates", "sudo", "procps", "nftables", "openssl",

@@ -1,5 +1,5 @@
 /** The layouts that the tests adopt. Their names and results are the table in docs/adopt.md. */
-import type { Row } from "./by-row.js";
+import type { Row } from "./by-row.ts";
 
 type Rows = Readonly<Record<string, Row>>;
 

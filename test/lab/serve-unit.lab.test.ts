@@ -2,10 +2,10 @@
 import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
-import { project } from "./folders.js";
-import { createLab, tutorialHosts } from "./lab.js";
-import { installQuorate } from "./operator-machine.js";
-import { said } from "./operator.js";
+import { project } from "./folders.ts";
+import { createLab, tutorialHosts } from "./lab.ts";
+import { installQuorate } from "./operator-machine.ts";
+import { said } from "./operator.ts";
 
 const lab = await createLab({ hosts: tutorialHosts.slice(0, 2) });
 afterAll(() => lab.destroy());

@@ -1,9 +1,9 @@
 /** Members under Compose that do not run as root, on data that root has copied. The tests build on each other. */
 import { afterAll, describe, expect, test } from "vitest";
-import { needClients } from "../recovery/real-clients.js";
-import { said, Scene } from "./anywhere.js";
-import { createDockerLab } from "./by-docker.js";
-import { eventsIn } from "./drill-traces.js";
+import { needClients } from "../recovery/real-clients.ts";
+import { said, Scene } from "./anywhere.ts";
+import { createDockerLab } from "./by-docker.ts";
+import { eventsIn } from "./drill-traces.ts";
 
 needClients();
 const site = await createDockerLab();

@@ -1,11 +1,11 @@
 /** Repairs and their rehearsals on StatefulSets in the shapes of other people's charts, with a real kubelet. */
 import { afterAll, describe, expect, test } from "vitest";
-import { needClients } from "../recovery/real-clients.js";
-import { harm } from "../truth/catalogue/harms.js";
-import { said, Scene } from "./anywhere.js";
-import { createPodsLab, type PodOptions, type PodPlace } from "./by-pods.js";
-import { slowlyUntil } from "./place.js";
-import { imagePolicy, quotaOf } from "./pod-shapes.js";
+import { needClients } from "../recovery/real-clients.ts";
+import { harm } from "../truth/catalogue/harms.ts";
+import { said, Scene } from "./anywhere.ts";
+import { createPodsLab, type PodOptions, type PodPlace } from "./by-pods.ts";
+import { slowlyUntil } from "./place.ts";
+import { imagePolicy, quotaOf } from "./pod-shapes.ts";
 
 needClients();
 const site = await createPodsLab();

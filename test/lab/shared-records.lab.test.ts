@@ -2,9 +2,9 @@ import { generateX25519Identity, identityToRecipient } from "age-encryption";
 import { cpSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { createLab, type Lab } from "./lab.js";
-import { expectExit } from "./listed-clients.js";
-import { Operator } from "./operator.js";
+import { createLab, type Lab } from "./lab.ts";
+import { expectExit } from "./listed-clients.ts";
+import { Operator } from "./operator.ts";
 
 interface Listing {
   certificates: { use: string; serial: string; revoked?: { pending?: true } }[];

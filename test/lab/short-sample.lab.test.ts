@@ -1,9 +1,9 @@
 /** doctor's short sample of a healthy cluster whose hosts are named with --ssh. */
 import { afterAll, expect, test } from "vitest";
-import type { Examination } from "../../src/jobs/doctor/examination.js";
-import { SetUpCluster } from "./set-ups/cluster.js";
-import { kubespray } from "./set-ups/on-hosts.js";
-import { Shell } from "./set-ups/shell.js";
+import type { Examination } from "../../src/jobs/doctor/examination.ts";
+import { SetUpCluster } from "./set-ups/cluster.ts";
+import { kubespray } from "./set-ups/on-hosts.ts";
+import { Shell } from "./set-ups/shell.ts";
 
 const cluster = await SetUpCluster.of(kubespray);
 afterAll(() => cluster.destroy());

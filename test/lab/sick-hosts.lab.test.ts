@@ -1,9 +1,9 @@
 /** `status`, doctor and `recover-space` on real hosts that are slow, or whose disks are full or read-only. */
 import { afterAll, beforeAll, expect, test } from "vitest";
-import type { Diagnosis } from "../../src/engine/diagnosis/diagnosis.js";
-import type { StatusRow } from "../../src/render/status-rows.js";
-import { evidenceBy, labCluster, type LabCluster } from "./doctor-scene.js";
-import { said } from "./operator.js";
+import type { Diagnosis } from "../../src/engine/diagnosis/diagnosis.ts";
+import type { StatusRow } from "../../src/render/status-rows.ts";
+import { evidenceBy, labCluster, type LabCluster } from "./doctor-scene.ts";
+import { said } from "./operator.ts";
 
 const cleanUps: (() => unknown)[] = [];
 let cluster: LabCluster;

@@ -1,4 +1,4 @@
-import type { LabHost } from "./host.js";
+import type { LabHost } from "./host.ts";
 
 /** Paths that etcd, sshd and systemd write to on their own. */
 const excluded = [

@@ -1,8 +1,8 @@
 /** Every host dials from a second address, which no peer certificate names, so that no member finds a leader. */
 import { appendFile } from "node:fs/promises";
 import { expect, onTestFinished, test } from "vitest";
-import { createLab } from "./lab.js";
-import { Operator, said } from "./operator.js";
+import { createLab } from "./lab.ts";
+import { Operator, said } from "./operator.ts";
 
 test("status and recover name the source address, and the advised step brings the cluster back", async () => {
   const lab = await createLab();

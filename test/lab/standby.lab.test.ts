@@ -4,12 +4,12 @@ import { once } from "node:events";
 import { cpSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, beforeEach, expect, test } from "vitest";
-import { textNow } from "../../src/base/files/if-there.js";
-import type { Notification } from "../../src/serve/monitor/memory.js";
-import { eventually } from "../monitor/started.js";
-import { until } from "../support/until.js";
-import { createLab, type Lab } from "./lab.js";
-import { Operator, said } from "./operator.js";
+import { textNow } from "../../src/base/files/if-there.ts";
+import type { Notification } from "../../src/serve/monitor/memory.ts";
+import { eventually } from "../monitor/started.ts";
+import { until } from "../support/until.ts";
+import { createLab, type Lab } from "./lab.ts";
+import { Operator, said } from "./operator.ts";
 
 let lab: Lab;
 let [first, second] = [] as unknown as [Serve, Serve];

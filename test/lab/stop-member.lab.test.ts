@@ -1,9 +1,9 @@
 /** `quorate stop MEMBER` with real systemd, as docs/members.md uses it. etcdctl and systemctl judge. */
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { leadBy, members, nothingToDo, underLoad } from "./change.js";
-import type { LabHost } from "./host.js";
-import { createLab, type Lab } from "./lab.js";
-import { Operator } from "./operator.js";
+import { leadBy, members, nothingToDo, underLoad } from "./change.ts";
+import type { LabHost } from "./host.ts";
+import { createLab, type Lab } from "./lab.ts";
+import { Operator } from "./operator.ts";
 
 let lab: Lab;
 let operator: Operator;

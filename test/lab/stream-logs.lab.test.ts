@@ -1,10 +1,10 @@
 /** Real members log their Raft streams, so quorate needs no timer for their connections, unless the log is silent. */
 import { readFile, writeFile } from "node:fs/promises";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { peersDialledBothWays } from "../../src/engine/observe/peer-streams.js";
-import { onVersion } from "../support/matrix.js";
-import { createLab, type Lab } from "./lab.js";
-import { Operator, said } from "./operator.js";
+import { peersDialledBothWays } from "../../src/engine/observe/peer-streams.ts";
+import { onVersion } from "../support/matrix.ts";
+import { createLab, type Lab } from "./lab.ts";
+import { Operator, said } from "./operator.ts";
 
 const timer = /the log of etcd-host\d does not show all its connections; watching them for \d+ s/;
 

@@ -1,9 +1,9 @@
 /** A stack of Swarm on one host, in an overlay network to which that host has no route. etcdctl judges. */
 import { afterAll, describe, expect, test } from "vitest";
-import { needClients } from "../recovery/real-clients.js";
-import { said, Scene } from "./anywhere.js";
-import { createDockerLab, swarmImage } from "./by-docker.js";
-import { slowlyUntil } from "./place.js";
+import { needClients } from "../recovery/real-clients.ts";
+import { said, Scene } from "./anywhere.ts";
+import { createDockerLab, swarmImage } from "./by-docker.ts";
+import { slowlyUntil } from "./place.ts";
 
 needClients();
 const site = await createDockerLab();

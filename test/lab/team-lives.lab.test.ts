@@ -2,10 +2,10 @@
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { lifeNamed } from "../edits/team/generate.js";
-import { runLife, siteOf } from "../edits/team/run-life.js";
-import { Transcript } from "../repairs/transcript.js";
-import { project } from "./folders.js";
+import { lifeNamed } from "../edits/team/generate.ts";
+import { runLife, siteOf } from "../edits/team/run-life.ts";
+import { Transcript } from "../repairs/transcript.ts";
+import { project } from "./folders.ts";
 
 test("a person is revoked while a host is off, every machine knows it, and the runner and the backup host go on", async () => {
   const life = lifeNamed("gate", 0);

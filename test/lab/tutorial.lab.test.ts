@@ -3,13 +3,13 @@ import { X509Certificate } from "node:crypto";
 import { appendFile, readFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { gencert } from "../pki/real-cfssl.js";
-import { archivesOf } from "./archives.js";
-import { project } from "./folders.js";
-import { Guide } from "./guide.js";
-import { createLab, type Lab } from "./lab.js";
-import { Operator, said } from "./operator.js";
-import { acceptingWeakRoles } from "../support/weak-roles.js";
+import { gencert } from "../pki/real-cfssl.ts";
+import { archivesOf } from "./archives.ts";
+import { project } from "./folders.ts";
+import { Guide } from "./guide.ts";
+import { createLab, type Lab } from "./lab.ts";
+import { Operator, said } from "./operator.ts";
+import { acceptingWeakRoles } from "../support/weak-roles.ts";
 
 const environment = `#!/usr/bin/bash
 export NODE_NAME=etcd-host0

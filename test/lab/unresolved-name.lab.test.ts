@@ -1,9 +1,9 @@
 /** A member is to join at a name that only the operator's machine knows. */
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { readFileSync, writeFileSync } from "node:fs";
-import { voters } from "./change.js";
-import { createLab, tutorialHosts, type Lab } from "./lab.js";
-import { Operator, said } from "./operator.js";
+import { voters } from "./change.ts";
+import { createLab, tutorialHosts, type Lab } from "./lab.ts";
+import { Operator, said } from "./operator.ts";
 
 const three = tutorialHosts.map(({ name }) => name);
 const successor = { name: "new-host", address: "10.64.3.9" };

@@ -1,9 +1,9 @@
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
-import type { Ended } from "./execute.js";
-import { createLab, type Lab } from "./lab.js";
-import { healthLine, Operator, said } from "./operator.js";
+import type { Ended } from "./execute.ts";
+import { createLab, type Lab } from "./lab.ts";
+import { healthLine, Operator, said } from "./operator.ts";
 
 const password = "correct horse";
 

@@ -1,13 +1,13 @@
 /** `upgrade --check` on other people's hosts. */
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
-import type { UpgradeCheck } from "../../src/index.js";
-import { etcdFolder } from "../support/etcd-binaries.js";
-import { untilServing } from "../truth/catalogue/etcdctl.js";
-import { project } from "./folders.js";
-import { said } from "./operator.js";
-import { SetUpCluster } from "./set-ups/cluster.js";
-import { kubespray } from "./set-ups/on-hosts.js";
+import type { UpgradeCheck } from "../../src/index.ts";
+import { etcdFolder } from "../support/etcd-binaries.ts";
+import { untilServing } from "../truth/catalogue/etcdctl.ts";
+import { project } from "./folders.ts";
+import { said } from "./operator.ts";
+import { SetUpCluster } from "./set-ups/cluster.ts";
+import { kubespray } from "./set-ups/on-hosts.ts";
 
 const cluster = await SetUpCluster.of(kubespray);
 afterAll(() => cluster.destroy());

@@ -1,7 +1,7 @@
 /** A restore without a cluster file keeps the present users of a member in somebody else's unit. etcdctl judges. */
 import { expect, onTestFinished, test } from "vitest";
-import { createLab, tutorialHosts } from "./lab.js";
-import { OnTheHost, programs } from "./on-the-host.js";
+import { createLab, tutorialHosts } from "./lab.ts";
+import { OnTheHost, programs } from "./on-the-host.ts";
 
 const unit = `[Service]
 Type=notify

@@ -2,9 +2,9 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, expect, test, vi } from "vitest";
-import { vaultAt, vaultContract } from "../vault/contract.js";
-import { createLab, tutorialHosts } from "./lab.js";
-import { inside } from "./network.js";
+import { vaultAt, vaultContract } from "../vault/contract.ts";
+import { createLab, tutorialHosts } from "./lab.ts";
+import { inside } from "./network.ts";
 
 const lab = await createLab({ hosts: tutorialHosts.slice(0, 1) });
 afterAll(() => lab.destroy());

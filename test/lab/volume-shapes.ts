@@ -1,6 +1,6 @@
 /** Pods of one member with every way to lay out their volumes, run in mount namespaces in place of a kubelet. */
 import * as fc from "fast-check";
-import type { Pod } from "../../src/adapters/host/places/container/pod/objects.js";
+import type { Pod } from "../../src/adapters/host/places/container/pod/objects.ts";
 
 /** Relative to the root of the pod's mounts. `a` is the first volume, and `b` the second. */
 const layouts = [

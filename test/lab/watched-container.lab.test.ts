@@ -1,10 +1,10 @@
 /** While `serve` watches through a relay, a unit removes its crashed container and runs a new one. etcdctl judges. */
 import { afterAll, expect, test } from "vitest";
-import { needClients } from "../recovery/real-clients.js";
-import { putFiles } from "./by-layout.js";
-import { createDockerLab } from "./by-docker.js";
-import { until } from "./execute.js";
-import { busyboxImage, etcdImage, imageLoader } from "./images.js";
+import { needClients } from "../recovery/real-clients.ts";
+import { putFiles } from "./by-layout.ts";
+import { createDockerLab } from "./by-docker.ts";
+import { until } from "./execute.ts";
+import { busyboxImage, etcdImage, imageLoader } from "./images.ts";
 
 needClients();
 const site = await createDockerLab();

@@ -2,8 +2,8 @@
 import { once } from "node:events";
 import { createInterface } from "node:readline";
 import { text } from "node:stream/consumers";
-import type { Transcript } from "../repairs/transcript.js";
-import type { Site } from "./site.js";
+import type { Transcript } from "../repairs/transcript.ts";
+import type { Site } from "./site.ts";
 
 export interface Problem {
   readonly code: string;

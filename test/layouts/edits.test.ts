@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { editOf, fromFirstForms, WrongEdit } from "./edits.js";
+import { editOf, fromFirstForms, WrongEdit } from "./edits.ts";
 
 function after(what: string, text: string): string {
   const edit = editOf(`in /some/file, ${what}`);

@@ -1,10 +1,10 @@
 /** etcdctl, with the credentials that `quorate export etcdctl` prints. */
 import { join } from "node:path";
-import type { Ended } from "../lab/execute.js";
-import type { Transcript } from "../repairs/transcript.js";
-import { etcdFolder } from "../support/etcd-binaries.js";
-import { runQuorate } from "./answer.js";
-import { etcdVersion, type Site } from "./site.js";
+import type { Ended } from "../lab/execute.ts";
+import type { Transcript } from "../repairs/transcript.ts";
+import { etcdFolder } from "../support/etcd-binaries.ts";
+import { runQuorate } from "./answer.ts";
+import { etcdVersion, type Site } from "./site.ts";
 
 export class Etcd {
   #variables: string | undefined;

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
-import { caseNamed, drawnCase, plainLayout } from "./generate.js";
-import { apiServerForms, flannelForms, localEndpoints, operations, remoteEndpoints } from "./layout.js";
-import { optionsOf } from "./options.js";
-import { apiServerDefinition, flannelDefinition } from "./owners-files.js";
+import { caseNamed, drawnCase, plainLayout } from "./generate.ts";
+import { apiServerForms, flannelForms, localEndpoints, operations, remoteEndpoints } from "./layout.ts";
+import { optionsOf } from "./options.ts";
+import { apiServerDefinition, flannelDefinition } from "./owners-files.ts";
 
 const seeds = (from: number, count: number): number[] => Array.from({ length: count }, (_, at) => from + at);
 const layouts = seeds(1, 99).map((seed) => drawnCase(seed).layout);

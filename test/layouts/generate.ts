@@ -1,5 +1,5 @@
 /** The cases: one for each seed, and a few with names. */
-import { Dice } from "../heal/dice.js";
+import { Dice } from "../heal/dice.ts";
 import {
   apiServerForms,
   flannelForms,
@@ -12,7 +12,7 @@ import {
   type Layout,
   type LayoutCase,
   type Operation,
-} from "./layout.js";
+} from "./layout.ts";
 
 function drawClient(dice: Dice, forms: readonly Form[], isStacked: boolean): ClientLayout {
   const form = dice.pick(forms);

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { advisedCommands, clientProblems, type Problem } from "./answer.js";
-import { longestOutage } from "./judge.js";
+import { advisedCommands, clientProblems, type Problem } from "./answer.ts";
+import { longestOutage } from "./judge.ts";
 
 const problem = (code: string, client: string): Problem => ({ code, client, message: "" });
 

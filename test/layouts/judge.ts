@@ -1,10 +1,10 @@
 /** Judges by kubectl, flannel's log, systemd and Docker. It knows nothing of how quorate works. */
 import { existsSync, readFileSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
-import type { LabHost } from "../lab/host.js";
-import type { Etcd } from "./etcd.js";
-import type { Kubernetes, Round } from "./kubernetes.js";
-import type { Client, Site } from "./site.js";
+import type { LabHost } from "../lab/host.ts";
+import type { Etcd } from "./etcd.ts";
+import type { Kubernetes, Round } from "./kubernetes.ts";
+import type { Client, Site } from "./site.ts";
 
 /** What quorate has done wrong. Any other error is the generator's. */
 export class Complaint extends Error {}

@@ -1,8 +1,8 @@
 /** The API servers as their users see them: through kubectl, and through a client that keeps writing. */
 import { createInterface } from "node:readline";
-import type { Ended } from "../lab/execute.js";
-import { clients } from "../recovery/real-clients.js";
-import type { Client, Site } from "./site.js";
+import type { Ended } from "../lab/execute.ts";
+import { clients } from "../recovery/real-clients.ts";
+import type { Client, Site } from "./site.ts";
 
 export const token = "token-of-the-lab";
 const collection = "/api/v1/namespaces/default/configmaps";

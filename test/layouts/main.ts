@@ -2,12 +2,12 @@
 import { labLacks } from "../../scripts/lab-needs.mjs";
 import { installClients } from "../../scripts/test-clients.mjs";
 import { lifeEtcdLacks } from "../../scripts/test-etcd.mjs";
-import { runGenerator } from "../lab/generator.js";
-import { describeCase, type LayoutCase } from "./layout.js";
-import { optionsOf, usage } from "./options.js";
-import { layerOfClients } from "./programs.js";
-import { runCase } from "./run-case.js";
-import { Site } from "./site.js";
+import { runGenerator } from "../lab/generator.ts";
+import { describeCase, type LayoutCase } from "./layout.ts";
+import { optionsOf, usage } from "./options.ts";
+import { layerOfClients } from "./programs.ts";
+import { runCase } from "./run-case.ts";
+import { Site } from "./site.ts";
 
 await runGenerator<LayoutCase, Site>({
   usage,

@@ -1,12 +1,12 @@
 /** An operator who makes exactly the printed edits, and runs exactly the advised commands. */
 import { lstatSync, rmSync } from "node:fs";
 import { join } from "node:path";
-import type { Transcript } from "../repairs/transcript.js";
-import { advisedCommands, clientProblems, problemsOf, runQuorate, standstillSeconds } from "./answer.js";
-import type { Answer, Problem } from "./answer.js";
-import { editOf, fromFirstForms, WrongEdit } from "./edits.js";
-import { changedIn, Complaint, type Judge } from "./judge.js";
-import type { Client, Site } from "./site.js";
+import type { Transcript } from "../repairs/transcript.ts";
+import { advisedCommands, clientProblems, problemsOf, runQuorate, standstillSeconds } from "./answer.ts";
+import type { Answer, Problem } from "./answer.ts";
+import { editOf, fromFirstForms, WrongEdit } from "./edits.ts";
+import { changedIn, Complaint, type Judge } from "./judge.ts";
+import type { Client, Site } from "./site.ts";
 
 /** A new CA takes most: each of its phases may need an edit. */
 const mostRounds = 6;

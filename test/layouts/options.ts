@@ -1,11 +1,11 @@
 /** The command line of `npm run test:layouts`. */
 import { join, resolve } from "node:path";
 import { parseArgs } from "node:util";
-import { project } from "../lab/folders.js";
-import { lastFailures, type Options } from "../lab/generator.js";
-import { releaseNamed, wholeNumber } from "../repairs/options.js";
-import { caseNamed, drawnCase } from "./generate.js";
-import { operations, type LayoutCase } from "./layout.js";
+import { project } from "../lab/folders.ts";
+import { lastFailures, type Options } from "../lab/generator.ts";
+import { releaseNamed, wholeNumber } from "../repairs/options.ts";
+import { caseNamed, drawnCase } from "./generate.ts";
+import { operations, type LayoutCase } from "./layout.ts";
 
 export const usage = `npm run test:layouts -- [--cases N] [--from SEED] | --only ID,…
   [--every-operation] [--list] [--jobs N] [--release COMMIT] [--results FILE] [--failed] [--keep]`;

@@ -1,5 +1,5 @@
 /** The units, environment files and scripts of a layout, as their owner has written them. */
-import { flannelsOwnPrefix, type ClientLayout, type Form, type Layout, type Program } from "./layout.js";
+import { flannelsOwnPrefix, type ClientLayout, type Form, type Layout, type Program } from "./layout.ts";
 
 /** Texts by their paths on a host. */
 export type Files = Readonly<Record<string, string>>;

@@ -1,9 +1,9 @@
 /** The clients' programs, as a layer that all hosts' disks share. */
 import { chmodSync, mkdirSync, mkdtempSync, realpathSync } from "node:fs";
 import { join } from "node:path";
-import { must } from "../lab/execute.js";
-import { clients } from "../recovery/real-clients.js";
-import { builtFromGo } from "../support/built-from-go.js";
+import { must } from "../lab/execute.ts";
+import { clients } from "../recovery/real-clients.ts";
+import { builtFromGo } from "../support/built-from-go.ts";
 
 /** Builds the stand-in for flanneld once. @returns its path */
 export const needFlanneld = (): string => builtFromGo(join(import.meta.dirname, "flanneld"), "flanneld");

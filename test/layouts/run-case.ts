@@ -1,14 +1,14 @@
 /** One case on its site, from the first start to the verdict. */
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
-import type { Verdict } from "../lab/generator.js";
-import type { Transcript } from "../repairs/transcript.js";
-import { Etcd } from "./etcd.js";
-import { changedIn, Complaint, Judge } from "./judge.js";
-import { describeCase, type LayoutCase, type Operation } from "./layout.js";
-import { Operator } from "./operator.js";
-import { setUp } from "./set-up.js";
-import type { Site } from "./site.js";
+import type { Verdict } from "../lab/generator.ts";
+import type { Transcript } from "../repairs/transcript.ts";
+import { Etcd } from "./etcd.ts";
+import { changedIn, Complaint, Judge } from "./judge.ts";
+import { describeCase, type LayoutCase, type Operation } from "./layout.ts";
+import { Operator } from "./operator.ts";
+import { setUp } from "./set-up.ts";
+import type { Site } from "./site.ts";
 
 interface Scene {
   readonly site: Site;

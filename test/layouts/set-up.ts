@@ -1,15 +1,15 @@
 /** Builds the cluster, and starts the clients as their owner has set them up. */
 import { readdirSync, readFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
-import { must } from "../lab/execute.js";
-import { busyboxImage, imageLoader } from "../lab/images.js";
-import type { Transcript } from "../repairs/transcript.js";
-import { testAuthority } from "../support/test-certificates.js";
-import { runQuorate } from "./answer.js";
-import type { Etcd } from "./etcd.js";
-import { Kubernetes, token } from "./kubernetes.js";
-import { apiServerDirectory, certificateDirectory, controllerFiles, nodeFiles } from "./owners-files.js";
-import type { Client, Site } from "./site.js";
+import { must } from "../lab/execute.ts";
+import { busyboxImage, imageLoader } from "../lab/images.ts";
+import type { Transcript } from "../repairs/transcript.ts";
+import { testAuthority } from "../support/test-certificates.ts";
+import { runQuorate } from "./answer.ts";
+import type { Etcd } from "./etcd.ts";
+import { Kubernetes, token } from "./kubernetes.ts";
+import { apiServerDirectory, certificateDirectory, controllerFiles, nodeFiles } from "./owners-files.ts";
+import type { Client, Site } from "./site.ts";
 
 /** The owner signs with the CA's key, as the guides do, so quorate has no record of the certificate. */
 async function giveCertificate(site: Site, { host, program, layout }: Client): Promise<void> {

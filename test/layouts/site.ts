@@ -3,14 +3,14 @@ import { spawn, type ChildProcess } from "node:child_process";
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, renameSync, symlinkSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { parse, stringify } from "yaml";
-import { labFolder } from "../lab/folders.js";
-import type { LabHost } from "../lab/host.js";
-import { createLab, type Lab } from "../lab/lab.js";
-import { inside, namespaceOf } from "../lab/network.js";
-import { etcdFolder } from "../support/etcd-binaries.js";
-import { plainOutput } from "../support/plain-output.js";
-import type { ClientLayout, Endpoints, Layout, LayoutCase, Program } from "./layout.js";
-import { apiServerDefinition, flannelDefinition, type Definition, type Files } from "./owners-files.js";
+import { labFolder } from "../lab/folders.ts";
+import type { LabHost } from "../lab/host.ts";
+import { createLab, type Lab } from "../lab/lab.ts";
+import { inside, namespaceOf } from "../lab/network.ts";
+import { etcdFolder } from "../support/etcd-binaries.ts";
+import { plainOutput } from "../support/plain-output.ts";
+import type { ClientLayout, Endpoints, Layout, LayoutCase, Program } from "./layout.ts";
+import { apiServerDefinition, flannelDefinition, type Definition, type Files } from "./owners-files.ts";
 
 export const etcdVersion = "3.5.30";
 /** The operator's machine, on which the balancer runs. */

@@ -1,14 +1,14 @@
 /** The calls of an opened cluster, on a fake world: consent, errors and closing. */
 import { readFileSync } from "node:fs";
 import { afterEach, beforeEach, expect, it } from "vitest";
-import { currentAccess, withAccess } from "../../src/adapters/host/access.js";
-import { ChangeError, open, type Cluster, type JobEvent, type Question } from "../../src/index.js";
-import { Calls } from "../../src/jobs/calls.js";
-import { clusterOf } from "../../src/jobs/open.js";
-import { worldContext } from "../../src/jobs/connect/world-context.js";
-import { attempt } from "../fake/attempt.js";
-import { FakeWorld, type FakeSession } from "../fake/fake-world.js";
-import { sampleSpec } from "../fake/sample-spec.js";
+import { currentAccess, withAccess } from "../../src/adapters/host/access.ts";
+import { ChangeError, open, type Cluster, type JobEvent, type Question } from "../../src/index.ts";
+import { Calls } from "../../src/jobs/calls.ts";
+import { clusterOf } from "../../src/jobs/open.ts";
+import { worldContext } from "../../src/jobs/connect/world-context.ts";
+import { attempt } from "../fake/attempt.ts";
+import { FakeWorld, type FakeSession } from "../fake/fake-world.ts";
+import { sampleSpec } from "../fake/sample-spec.ts";
 
 let fake: FakeWorld;
 let cluster: Cluster;

@@ -1,16 +1,16 @@
 /** What a caller decides between `prepare` and `apply`, on a fake world. */
 import { afterEach, beforeEach, expect, it } from "vitest";
-import { QuorateError } from "../../src/base/errors/errors.js";
-import { memberNamed } from "../../src/cluster-file/spec.js";
-import type { Prepared } from "../../src/jobs/run/prepared.js";
-import { up } from "../../src/jobs/up/up.js";
-import type { Context } from "../../src/jobs/connect/context.js";
-import type { JobEvent } from "../../src/jobs/events.js";
-import { status } from "../../src/jobs/status/status.js";
-import { recover } from "../../src/jobs/recover/recover.js";
-import { worldContext } from "../../src/jobs/connect/world-context.js";
-import { FakeWorld, type FakeSession } from "../fake/fake-world.js";
-import { sampleSpec } from "../fake/sample-spec.js";
+import { QuorateError } from "../../src/base/errors/errors.ts";
+import { memberNamed } from "../../src/cluster-file/spec.ts";
+import type { Prepared } from "../../src/jobs/run/prepared.ts";
+import { up } from "../../src/jobs/up/up.ts";
+import type { Context } from "../../src/jobs/connect/context.ts";
+import type { JobEvent } from "../../src/jobs/events.ts";
+import { status } from "../../src/jobs/status/status.ts";
+import { recover } from "../../src/jobs/recover/recover.ts";
+import { worldContext } from "../../src/jobs/connect/world-context.ts";
+import { FakeWorld, type FakeSession } from "../fake/fake-world.ts";
+import { sampleSpec } from "../fake/sample-spec.ts";
 
 let fake: FakeWorld;
 let session: FakeSession;

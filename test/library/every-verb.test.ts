@@ -2,8 +2,8 @@
 import { readFileSync } from "node:fs";
 import { Command } from "commander";
 import { describe, expect, it } from "vitest";
-import { verbs } from "../../src/cli/verbs.js";
-import * as library from "../../src/index.js";
+import { verbs } from "../../src/cli/verbs.ts";
+import * as library from "../../src/index.ts";
 
 /** Library functions by verb. Verbs with several actions have an entry for each action. */
 const functions: Readonly<Record<string, readonly (keyof typeof library | `cluster.${keyof library.Cluster}`)[]>> = {

@@ -1,4 +1,4 @@
 /** The examples of the README and the docs. */
-import { examplesOf, root } from "./examples.js";
+import { examplesOf, root } from "./examples.ts";
 
 examplesOf(root);

@@ -5,8 +5,8 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { DatabaseCluster } from "../maintenance/database-cluster.js";
-import { etcdFolder } from "../support/etcd-binaries.js";
+import { DatabaseCluster } from "../maintenance/database-cluster.ts";
+import { etcdFolder } from "../support/etcd-binaries.ts";
 
 export const root = fileURLToPath(new URL("../..", import.meta.url));
 

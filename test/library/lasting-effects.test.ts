@@ -1,9 +1,9 @@
 /** `undo` takes back edits of the cluster file. It says so of whatever else a run has done. */
 import { describe, expect, it } from "vitest";
-import { wayBack } from "../../src/jobs/up/way-back.js";
-import { attempt } from "../fake/attempt.js";
-import { CountingWorld, killedIn, restore } from "../fake/restoring.js";
-import { sampleSpec } from "../fake/sample-spec.js";
+import { wayBack } from "../../src/jobs/up/way-back.ts";
+import { attempt } from "../fake/attempt.ts";
+import { CountingWorld, killedIn, restore } from "../fake/restoring.ts";
+import { sampleSpec } from "../fake/sample-spec.ts";
 
 const edited = { spec: sampleSpec({ members: 1, settings: { "max-snapshots": "7" } }), file: "edited", downtime: true };
 

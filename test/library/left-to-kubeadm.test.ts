@@ -1,16 +1,16 @@
 /** The jobs that are kubeadm's, on a context that opens nothing. */
 import { expect, test } from "vitest";
-import { exportCertificates } from "../../src/jobs/certs/export.js";
-import { issueCertificate } from "../../src/jobs/certs/issue.js";
-import { renewCertificates } from "../../src/jobs/certs/renew.js";
-import { revokeCertificate } from "../../src/jobs/certs/revoke.js";
-import { rotateCa } from "../../src/jobs/certs/rotate-ca.js";
-import { undo } from "../../src/jobs/up/undo.js";
-import { upgrade } from "../../src/jobs/upgrade/upgrade.js";
-import { exportClient } from "../../src/jobs/export/client.js";
-import { writeFlannelNetwork } from "../../src/jobs/export/flannel-network.js";
-import type { Context, WorldNeeds } from "../../src/jobs/connect/context.js";
-import { kubeadmSpec } from "../causes/nodes.js";
+import { exportCertificates } from "../../src/jobs/certs/export.ts";
+import { issueCertificate } from "../../src/jobs/certs/issue.ts";
+import { renewCertificates } from "../../src/jobs/certs/renew.ts";
+import { revokeCertificate } from "../../src/jobs/certs/revoke.ts";
+import { rotateCa } from "../../src/jobs/certs/rotate-ca.ts";
+import { undo } from "../../src/jobs/up/undo.ts";
+import { upgrade } from "../../src/jobs/upgrade/upgrade.ts";
+import { exportClient } from "../../src/jobs/export/client.ts";
+import { writeFlannelNetwork } from "../../src/jobs/export/flannel-network.ts";
+import type { Context, WorldNeeds } from "../../src/jobs/connect/context.ts";
+import { kubeadmSpec } from "../causes/nodes.ts";
 
 /** @returns what the job has asked to open before it was refused */
 async function openedBy(job: (context: Context) => Promise<unknown>): Promise<WorldNeeds[]> {

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { clusterSource } from "../../src/jobs/connect/cluster-source.js";
+import { clusterSource } from "../../src/jobs/connect/cluster-source.ts";
 
 test("a cluster file is read that a restore has written after the first look for it", async () => {
   const cwd = mkdtempSync(join(tmpdir(), "quorate-missing-"));

@@ -1,12 +1,12 @@
 /** An upgrade path whose last release no source has. */
 import { expect, it, onTestFinished } from "vitest";
-import type { Release } from "../../src/adapters/release/release.js";
-import { QuorateError } from "../../src/base/errors/errors.js";
-import { up } from "../../src/jobs/up/up.js";
-import { worldContext } from "../../src/jobs/connect/world-context.js";
-import { attempt } from "../fake/attempt.js";
-import { FakeWorld } from "../fake/fake-world.js";
-import { sampleSpec } from "../fake/sample-spec.js";
+import type { Release } from "../../src/adapters/release/release.ts";
+import { QuorateError } from "../../src/base/errors/errors.ts";
+import { up } from "../../src/jobs/up/up.ts";
+import { worldContext } from "../../src/jobs/connect/world-context.ts";
+import { attempt } from "../fake/attempt.ts";
+import { FakeWorld } from "../fake/fake-world.ts";
+import { sampleSpec } from "../fake/sample-spec.ts";
 
 it.each([
   ["a plan", true],

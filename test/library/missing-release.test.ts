@@ -1,15 +1,15 @@
 /** A rebuild that has to install etcd, while no source can be reached. */
 import { afterEach, beforeEach, expect, it } from "vitest";
-import type { Host } from "../../src/adapters/host/host.js";
-import { QuorateError } from "../../src/base/errors/errors.js";
-import { usualRelease } from "../../src/cluster-file/resolve/resolve.js";
-import { memberNamed } from "../../src/cluster-file/spec.js";
-import { releasePath } from "../../src/engine/observe/question.js";
-import { up } from "../../src/jobs/up/up.js";
-import { rebuild } from "../../src/jobs/recover/rebuild.js";
-import { worldContext } from "../../src/jobs/connect/world-context.js";
-import { FakeWorld, type FakeSession } from "../fake/fake-world.js";
-import { sampleSpec } from "../fake/sample-spec.js";
+import type { Host } from "../../src/adapters/host/host.ts";
+import { QuorateError } from "../../src/base/errors/errors.ts";
+import { usualRelease } from "../../src/cluster-file/resolve/resolve.ts";
+import { memberNamed } from "../../src/cluster-file/spec.ts";
+import { releasePath } from "../../src/engine/observe/question.ts";
+import { up } from "../../src/jobs/up/up.ts";
+import { rebuild } from "../../src/jobs/recover/rebuild.ts";
+import { worldContext } from "../../src/jobs/connect/world-context.ts";
+import { FakeWorld, type FakeSession } from "../fake/fake-world.ts";
+import { sampleSpec } from "../fake/sample-spec.ts";
 
 const version = "3.5.30";
 const spec = { ...sampleSpec({ version }), release: usualRelease };

@@ -1,21 +1,21 @@
 /** The library's functions for verbs that need hosts and members, tested on a fake world. */
 import { beforeEach, describe, expect, it } from "vitest";
-import { parseSpec } from "../../src/cluster-file/load.js";
-import type { Report } from "../../src/engine/apply/apply.js";
-import { parseJournal } from "../../src/engine/apply/journal.js";
-import { observe } from "../../src/engine/observe/observe.js";
-import { isEmpty, type Goal, type Plan } from "../../src/engine/plan/plan.js";
-import { adviceOf as advise } from "../../src/jobs/advise/collect-advice.js";
-import { hashCheck, health } from "../../src/jobs/connect/ask-health.js";
-import { journalsOfHosts, journalsOfOperator } from "../../src/jobs/run/journals.js";
-import { lockHolders, stealLock } from "../../src/jobs/run/locking.js";
-import { surveyDatabase } from "../../src/jobs/run/survey/survey-database.js";
-import { survey } from "../../src/jobs/run/survey/survey.js";
-import { upgradeTarget, withVersion } from "../../src/jobs/run/survey/upgrade-path.js";
-import { wayBack } from "../../src/jobs/up/way-back.js";
-import { apply, plan } from "../../src/index.js";
-import { FakeWorld, type FakeSession } from "../fake/fake-world.js";
-import { sampleSpec } from "../fake/sample-spec.js";
+import { parseSpec } from "../../src/cluster-file/load.ts";
+import type { Report } from "../../src/engine/apply/apply.ts";
+import { parseJournal } from "../../src/engine/apply/journal.ts";
+import { observe } from "../../src/engine/observe/observe.ts";
+import { isEmpty, type Goal, type Plan } from "../../src/engine/plan/plan.ts";
+import { adviceOf as advise } from "../../src/jobs/advise/collect-advice.ts";
+import { hashCheck, health } from "../../src/jobs/connect/ask-health.ts";
+import { journalsOfHosts, journalsOfOperator } from "../../src/jobs/run/journals.ts";
+import { lockHolders, stealLock } from "../../src/jobs/run/locking.ts";
+import { surveyDatabase } from "../../src/jobs/run/survey/survey-database.ts";
+import { survey } from "../../src/jobs/run/survey/survey.ts";
+import { upgradeTarget, withVersion } from "../../src/jobs/run/survey/upgrade-path.ts";
+import { wayBack } from "../../src/jobs/up/way-back.ts";
+import { apply, plan } from "../../src/index.ts";
+import { FakeWorld, type FakeSession } from "../fake/fake-world.ts";
+import { sampleSpec } from "../fake/sample-spec.ts";
 
 const spec = sampleSpec();
 const text = (settings: string): string =>

@@ -1,10 +1,10 @@
 import { expect, test } from "vitest";
-import { up } from "../../src/jobs/up/up.js";
-import { worldContext } from "../../src/jobs/connect/world-context.js";
-import { QuorateError } from "../../src/base/errors/errors.js";
-import { attempt } from "../fake/attempt.js";
-import { FakeWorld } from "../fake/fake-world.js";
-import { sampleSpec } from "../fake/sample-spec.js";
+import { up } from "../../src/jobs/up/up.ts";
+import { worldContext } from "../../src/jobs/connect/world-context.ts";
+import { QuorateError } from "../../src/base/errors/errors.ts";
+import { attempt } from "../fake/attempt.ts";
+import { FakeWorld } from "../fake/fake-world.ts";
+import { sampleSpec } from "../fake/sample-spec.ts";
 
 test("a failed run says why no way back can be planned", async () => {
   const world = new FakeWorld(sampleSpec());

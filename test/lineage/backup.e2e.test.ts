@@ -1,12 +1,12 @@
 /** Backups of a cluster that has lost its data, and has the same IDs again. Each test goes on from the last. */
 import { rmSync, writeFileSync } from "node:fs";
 import { afterAll, expect, test } from "vitest";
-import { memberNamed } from "../../src/cluster-file/spec.js";
-import { numberOf } from "../../src/data/backup/names.js";
-import { bootstrapPath } from "../../src/engine/observe/question.js";
-import { formingText } from "../../src/engine/plan/bootstrap.js";
-import { BackupSite } from "../backup/site.js";
-import { until } from "../support/until.js";
+import { memberNamed } from "../../src/cluster-file/spec.ts";
+import { numberOf } from "../../src/data/backup/names.ts";
+import { bootstrapPath } from "../../src/engine/observe/question.ts";
+import { formingText } from "../../src/engine/plan/bootstrap.ts";
+import { BackupSite } from "../backup/site.ts";
+import { until } from "../support/until.ts";
 
 const site = await BackupSite.start();
 site.configure({ to: ["vault"], keep: { last: 2 } });

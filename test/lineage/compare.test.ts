@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { compareLineage } from "../../src/data/lineage/compare.js";
-import { evidenceIn, storedEvidence, type DataIdentity, type KeySample } from "../../src/data/lineage/identity.js";
+import { compareLineage } from "../../src/data/lineage/compare.ts";
+import { evidenceIn, storedEvidence, type DataIdentity, type KeySample } from "../../src/data/lineage/identity.ts";
 
 /** @param keys each with its create revision and its last revision */
 function sample(revision: number, keys: Record<string, readonly [number, number]>, isWhole = false): KeySample {

@@ -2,11 +2,11 @@
 import { cpSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { memberNamed } from "../../src/cluster-file/spec.js";
-import { loadSpec, type Spec } from "../../src/index.js";
-import { said } from "../cli/quorate.js";
-import { BrokenCluster, recover } from "../recovery/broken-cluster.js";
-import { harm } from "../truth/catalogue/harms.js";
+import { memberNamed } from "../../src/cluster-file/spec.ts";
+import { loadSpec, type Spec } from "../../src/index.ts";
+import { said } from "../cli/quorate.ts";
+import { BrokenCluster, recover } from "../recovery/broken-cluster.ts";
+import { harm } from "../truth/catalogue/harms.ts";
 
 const cluster = new BrokenCluster("3.5.30");
 const pair = ["etcd-1", "etcd-2"];

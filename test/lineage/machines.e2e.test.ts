@@ -3,10 +3,10 @@ import { execFile } from "node:child_process";
 import { renameSync, rmSync } from "node:fs";
 import { promisify } from "node:util";
 import { beforeAll, expect, onTestFinished, test } from "vitest";
-import { Desk, endpointOf } from "../backup/desk.js";
-import { quickMain } from "../releases/bundle-release.js";
-import { buildReleases, releases } from "../releases/releases.js";
-import { realEtcd } from "../support/real-etcd.js";
+import { Desk, endpointOf } from "../backup/desk.ts";
+import { quickMain } from "../releases/bundle-release.ts";
+import { buildReleases, releases } from "../releases/releases.ts";
+import { realEtcd } from "../support/real-etcd.ts";
 
 const version = "3.5.30";
 /** The last one that began again at 1 with a new key. */

@@ -1,12 +1,12 @@
 /** When the backups of another cluster ID stand in for a cluster's own, and when they must be named. */
 import { renameSync, rmSync } from "node:fs";
 import { afterEach, beforeEach, expect, test } from "vitest";
-import { connectionTo } from "../../src/cluster-file/connection-to.js";
-import { readCatalogue } from "../../src/data/backup/catalogue.js";
-import { chooseBackup } from "../../src/data/backup/choose.js";
-import { openConnection } from "../../src/world/open.js";
-import { Desk, endpointOf } from "../backup/desk.js";
-import { realEtcd, type RealEtcd } from "../support/real-etcd.js";
+import { connectionTo } from "../../src/cluster-file/connection-to.ts";
+import { readCatalogue } from "../../src/data/backup/catalogue.ts";
+import { chooseBackup } from "../../src/data/backup/choose.ts";
+import { openConnection } from "../../src/world/open.ts";
+import { Desk, endpointOf } from "../backup/desk.ts";
+import { realEtcd, type RealEtcd } from "../support/real-etcd.ts";
 
 const version = "3.5.30";
 let staging: RealEtcd;

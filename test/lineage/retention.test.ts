@@ -1,12 +1,12 @@
 /** Retention and the schedule around a break in a cluster's history. */
 import { expect, test } from "vitest";
-import { numberOf } from "../../src/data/backup/names.js";
-import { readCatalogue } from "../../src/data/backup/catalogue.js";
-import { chooseBackup } from "../../src/data/backup/choose.js";
-import type { Store } from "../../src/data/backup/store.js";
-import { backupState } from "../../src/jobs/backup/backup-state.js";
-import { pruneBackups } from "../../src/jobs/backup/prune-backups.js";
-import { putBackup, storeWith } from "../backup/stores.js";
+import { numberOf } from "../../src/data/backup/names.ts";
+import { readCatalogue } from "../../src/data/backup/catalogue.ts";
+import { chooseBackup } from "../../src/data/backup/choose.ts";
+import type { Store } from "../../src/data/backup/store.ts";
+import { backupState } from "../../src/jobs/backup/backup-state.ts";
+import { pruneBackups } from "../../src/jobs/backup/prune-backups.ts";
+import { putBackup, storeWith } from "../backup/stores.ts";
 
 const numbersIn = async (store: Store): Promise<number[]> =>
   (await readCatalogue(store)).backups.map(({ name }) => numberOf(name));

@@ -1,9 +1,9 @@
 /** etcd's alarm CORRUPT for a member with wrong data, from the damaged file to the rebuilt member. */
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { said } from "../cli/quorate.js";
-import { until } from "../support/until.js";
-import { DatabaseCluster } from "./database-cluster.js";
-import { onVersion } from "../support/matrix.js";
+import { said } from "../cli/quorate.ts";
+import { until } from "../support/until.ts";
+import { DatabaseCluster } from "./database-cluster.ts";
+import { onVersion } from "../support/matrix.ts";
 
 interface Compared {
   readonly verdict: string;

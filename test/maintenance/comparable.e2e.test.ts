@@ -1,8 +1,8 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { LocalOperator, said } from "../cli/quorate.js";
-import { until } from "../support/until.js";
+import { LocalOperator, said } from "../cli/quorate.ts";
+import { until } from "../support/until.ts";
 
 /** After a compaction and a restart, members with equal data may report different compact revisions. */
 describe("a healthy cluster without writes that was compacted, and lost a process", () => {

@@ -1,10 +1,10 @@
 import { existsSync, readdirSync } from "node:fs";
 import { dirname } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { said } from "../cli/quorate.js";
-import { harm } from "../truth/catalogue/harms.js";
-import { DatabaseCluster } from "./database-cluster.js";
-import { onVersion } from "../support/matrix.js";
+import { said } from "../cli/quorate.ts";
+import { harm } from "../truth/catalogue/harms.ts";
+import { DatabaseCluster } from "./database-cluster.ts";
+import { onVersion } from "../support/matrix.ts";
 
 interface Compared {
   readonly verdict: string;

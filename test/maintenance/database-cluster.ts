@@ -2,13 +2,13 @@
 import { execFileSync } from "node:child_process";
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { openClient, op, type EtcdClient } from "../etcd-client/client.js";
-import { said, type Ended, LocalOperator } from "../cli/quorate.js";
-import { etcdFolder } from "../support/etcd-binaries.js";
-import { until } from "../support/until.js";
-import { databaseIn } from "../truth/catalogue/harms.js";
-import type { WithFiles } from "../truth/catalogue/place.js";
-import { clientOptions } from "../workload/child.js";
+import { openClient, op, type EtcdClient } from "../etcd-client/client.ts";
+import { said, type Ended, LocalOperator } from "../cli/quorate.ts";
+import { etcdFolder } from "../support/etcd-binaries.ts";
+import { until } from "../support/until.ts";
+import { databaseIn } from "../truth/catalogue/harms.ts";
+import type { WithFiles } from "../truth/catalogue/place.ts";
+import { clientOptions } from "../workload/child.ts";
 
 export interface MemberRow {
   readonly member: string;

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { said } from "../cli/quorate.js";
-import { DatabaseCluster } from "./database-cluster.js";
-import { onVersion } from "../support/matrix.js";
+import { said } from "../cli/quorate.ts";
+import { DatabaseCluster } from "./database-cluster.ts";
+import { onVersion } from "../support/matrix.ts";
 
 describe.each(onVersion("3.6.16"))("a fragmented cluster of etcd %s", (version) => {
   const cluster = new DatabaseCluster(version);

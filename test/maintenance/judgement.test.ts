@@ -1,12 +1,12 @@
 /** Decisions from the sizes and hashes of databases, and the guards of steps that change a database. */
 import { describe, expect, it } from "vitest";
-import { isFragmented, isNearlyFull, isBelowQuota, isTight, quotaOf } from "../../src/engine/observe/database.js";
-import type { Facts, MemberFacts } from "../../src/engine/observe/facts.js";
-import { judgeHashes, type MemberHash } from "../../src/engine/observe/hashes.js";
-import { hashLines } from "../../src/render/hash-lines.js";
-import { defragmentMember } from "../../src/engine/steps/defragment-member.js";
-import { disarmAlarm } from "../../src/engine/steps/disarm-alarm.js";
-import { sampleSpec } from "../fake/sample-spec.js";
+import { isFragmented, isNearlyFull, isBelowQuota, isTight, quotaOf } from "../../src/engine/observe/database.ts";
+import type { Facts, MemberFacts } from "../../src/engine/observe/facts.ts";
+import { judgeHashes, type MemberHash } from "../../src/engine/observe/hashes.ts";
+import { hashLines } from "../../src/render/hash-lines.ts";
+import { defragmentMember } from "../../src/engine/steps/defragment-member.ts";
+import { disarmAlarm } from "../../src/engine/steps/disarm-alarm.ts";
+import { sampleSpec } from "../fake/sample-spec.ts";
 
 const mib = (count: number): bigint => BigInt(count) << 20n;
 const sizes = (dbSize: number, dbSizeInUse: number): Parameters<typeof isFragmented>[1] => ({

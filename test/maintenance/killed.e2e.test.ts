@@ -1,9 +1,9 @@
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { said } from "../cli/quorate.js";
-import { until } from "../support/until.js";
-import { everyPoint, oneOf } from "../support/matrix.js";
-import { fillQuota } from "../truth/catalogue/faults.js";
-import { DatabaseCluster } from "./database-cluster.js";
+import { said } from "../cli/quorate.ts";
+import { until } from "../support/until.ts";
+import { everyPoint, oneOf } from "../support/matrix.ts";
+import { fillQuota } from "../truth/catalogue/faults.ts";
+import { DatabaseCluster } from "./database-cluster.ts";
 
 /** Two boundaries per step: one compaction, three defragmentations, one transfer of leadership, one disarmed alarm. */
 const boundaries = 12;

@@ -1,9 +1,9 @@
 import { expect, it } from "vitest";
-import { noUpkeep } from "../../src/engine/plan/upkeep.js";
-import { planOf, survey } from "../../src/jobs/run/survey/survey.js";
-import { attempt } from "../fake/attempt.js";
-import { FakeWorld } from "../fake/fake-world.js";
-import { sampleSpec } from "../fake/sample-spec.js";
+import { noUpkeep } from "../../src/engine/plan/upkeep.ts";
+import { planOf, survey } from "../../src/jobs/run/survey/survey.ts";
+import { attempt } from "../fake/attempt.ts";
+import { FakeWorld } from "../fake/fake-world.ts";
+import { sampleSpec } from "../fake/sample-spec.ts";
 
 it.each([
   ["/", "/var/lib/etcd"],

@@ -1,10 +1,10 @@
 /** A hash makes a member read its whole database, so a rebuild asks for no more than it needs. */
 import { expect, test, vi } from "vitest";
-import { worldContext } from "../../src/jobs/connect/world-context.js";
-import { rebuild, type RebuildResult } from "../../src/jobs/recover/rebuild.js";
-import { attempt } from "../fake/attempt.js";
-import { FakeWorld } from "../fake/fake-world.js";
-import { sampleSpec } from "../fake/sample-spec.js";
+import { worldContext } from "../../src/jobs/connect/world-context.ts";
+import { rebuild, type RebuildResult } from "../../src/jobs/recover/rebuild.ts";
+import { attempt } from "../fake/attempt.ts";
+import { FakeWorld } from "../fake/fake-world.ts";
+import { sampleSpec } from "../fake/sample-spec.ts";
 
 /** Rebuilds c. @returns with the number of hashes that a has given */
 async function rebuilt(fault: (world: FakeWorld) => void): Promise<RebuildResult & { readonly hashed: number }> {

@@ -1,9 +1,9 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { said } from "../cli/quorate.js";
-import { op } from "../etcd-client/client.js";
-import { DatabaseCluster } from "./database-cluster.js";
+import { said } from "../cli/quorate.ts";
+import { op } from "../etcd-client/client.ts";
+import { DatabaseCluster } from "./database-cluster.ts";
 
 describe("members that are restarted without a change", () => {
   const cluster = new DatabaseCluster("3.5.30");

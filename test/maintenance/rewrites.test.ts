@@ -1,13 +1,13 @@
 /** No compaction is at a rewrite, a revision that deletes a key and writes it again; and a repair reads the keys back. */
 import { describe, expect, it, vi } from "vitest";
-import { EtcdError, type Member } from "../../src/adapters/etcd/cluster.js";
-import { isRewrite } from "../../src/adapters/etcd/keys/rewrites.js";
-import { Event, Event_EventType, KeyValue } from "../../src/adapters/etcd/proto/kv.js";
-import { surveyDatabase } from "../../src/jobs/run/survey/survey-database.js";
-import { attempt, type Attempt, type AttemptOptions } from "../fake/attempt.js";
-import type { FakeReplica } from "../fake/fake-replica.js";
-import { FakeWorld } from "../fake/fake-world.js";
-import { sampleSpec } from "../fake/sample-spec.js";
+import { EtcdError, type Member } from "../../src/adapters/etcd/cluster.ts";
+import { isRewrite } from "../../src/adapters/etcd/keys/rewrites.ts";
+import { Event, Event_EventType, KeyValue } from "../../src/adapters/etcd/proto/kv.ts";
+import { surveyDatabase } from "../../src/jobs/run/survey/survey-database.ts";
+import { attempt, type Attempt, type AttemptOptions } from "../fake/attempt.ts";
+import type { FakeReplica } from "../fake/fake-replica.ts";
+import { FakeWorld } from "../fake/fake-world.ts";
+import { sampleSpec } from "../fake/sample-spec.ts";
 
 const change = (type: Event_EventType, key: string): Event =>
   Event.create({ type, kv: KeyValue.create({ key: Buffer.from(key) }) });

@@ -3,9 +3,9 @@
  * exactly that revision, and crashes at the next read of them (etcd-io/etcd#22376).
  */
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
-import { said } from "../cli/quorate.js";
-import { AlarmType, op } from "../etcd-client/client.js";
-import { BrokenCluster } from "../recovery/broken-cluster.js";
+import { said } from "../cli/quorate.ts";
+import { AlarmType, op } from "../etcd-client/client.ts";
+import { BrokenCluster } from "../recovery/broken-cluster.ts";
 
 const keys: readonly string[] = ["cfg/a", "cfg/b", "cfg/c"];
 

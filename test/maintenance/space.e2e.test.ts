@@ -1,9 +1,9 @@
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { said } from "../cli/quorate.js";
-import { until } from "../support/until.js";
-import { onVersion } from "../support/matrix.js";
-import { fillQuota } from "../truth/catalogue/faults.js";
-import { DatabaseCluster } from "./database-cluster.js";
+import { said } from "../cli/quorate.ts";
+import { until } from "../support/until.ts";
+import { onVersion } from "../support/matrix.ts";
+import { fillQuota } from "../truth/catalogue/faults.ts";
+import { DatabaseCluster } from "./database-cluster.ts";
 
 const quota = 16 << 20;
 

@@ -1,8 +1,8 @@
 /** What etcd's initial corruption check finds, and when it finds nothing. */
 import { afterEach, describe, expect, it } from "vitest";
-import { said } from "../cli/quorate.js";
-import { onVersion } from "../support/matrix.js";
-import { DatabaseCluster } from "./database-cluster.js";
+import { said } from "../cli/quorate.ts";
+import { onVersion } from "../support/matrix.ts";
+import { DatabaseCluster } from "./database-cluster.ts";
 
 describe.each(onVersion("3.4.23"))("a follower of etcd %s that has wrong data and is started again", (version) => {
   let cluster: DatabaseCluster;

@@ -1,10 +1,10 @@
 /** Which members are corrupt according to the hashes, and whether the others can be used to rebuild them. */
 import { describe, expect, it } from "vitest";
-import type { Cluster } from "../../src/adapters/etcd/cluster.js";
-import { surveyDatabase } from "../../src/jobs/run/survey/survey-database.js";
-import type { Upkeep } from "../../src/engine/plan/upkeep.js";
-import type { Survey } from "../../src/jobs/run/survey/survey.js";
-import type { World } from "../../src/world/world.js";
+import type { Cluster } from "../../src/adapters/etcd/cluster.ts";
+import { surveyDatabase } from "../../src/jobs/run/survey/survey-database.ts";
+import type { Upkeep } from "../../src/engine/plan/upkeep.ts";
+import type { Survey } from "../../src/jobs/run/survey/survey.ts";
+import type { World } from "../../src/world/world.ts";
 
 /** Surveys members with these hashes. @param leader index of the leader */
 async function suspicion(hashes: readonly number[], rebuild: string, leader = 0): Promise<Upkeep> {

@@ -2,11 +2,11 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
-import { openWorld } from "../../src/world/open.js";
-import { said } from "../cli/quorate.js";
-import { eventually, startMonitor } from "../monitor/started.js";
-import { fillQuota } from "../truth/catalogue/faults.js";
-import { DatabaseCluster } from "./database-cluster.js";
+import { openWorld } from "../../src/world/open.ts";
+import { said } from "../cli/quorate.ts";
+import { eventually, startMonitor } from "../monitor/started.ts";
+import { fillQuota } from "../truth/catalogue/faults.ts";
+import { DatabaseCluster } from "./database-cluster.ts";
 
 const running = 8 * 2 ** 20;
 const raised = 64 * 2 ** 20;

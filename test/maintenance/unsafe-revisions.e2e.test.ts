@@ -1,9 +1,9 @@
 /** Compactions for which no safe revision is known: the user cannot read it, or only rewrites have filled the quota. */
 import { expect, it, onTestFinished } from "vitest";
-import { LocalOperator, said, type Ended } from "../cli/quorate.js";
-import { op, openClient } from "../etcd-client/client.js";
-import { realEtcd, type RealEtcd, type RealEtcdOptions } from "../support/real-etcd.js";
-import { until } from "../support/until.js";
+import { LocalOperator, said, type Ended } from "../cli/quorate.ts";
+import { op, openClient } from "../etcd-client/client.ts";
+import { realEtcd, type RealEtcd, type RealEtcdOptions } from "../support/real-etcd.ts";
+import { until } from "../support/until.ts";
 
 interface Scene {
   readonly etcd: RealEtcd;

@@ -1,9 +1,9 @@
 /** Which source says who the members are. */
 import { describe, expect, test } from "vitest";
-import { clusterIdOf, memberIdOf } from "../../src/adapters/etcd/identity.js";
-import type { MemberList } from "../../src/cluster-file/member-list.js";
-import { hasBootstrapped } from "../../src/engine/members/bootstrapped.js";
-import { chooseMemberList } from "../../src/engine/members/choose-list.js";
+import { clusterIdOf, memberIdOf } from "../../src/adapters/etcd/identity.ts";
+import type { MemberList } from "../../src/cluster-file/member-list.ts";
+import { hasBootstrapped } from "../../src/engine/members/bootstrapped.ts";
+import { chooseMemberList } from "../../src/engine/members/choose-list.ts";
 
 const entry = (name: string, url = `http://${name}:2380`) => ({
   id: memberIdOf([url], "token"),

@@ -1,7 +1,7 @@
 /** A log also tells of members that the cluster no longer has. */
 import { expect, test } from "vitest";
-import { rosterOf } from "../../src/engine/diagnosis/judges/peers/roster.js";
-import { jsonLine, read } from "../doctor/logs/reading.js";
+import { rosterOf } from "../../src/engine/diagnosis/judges/peers/roster.ts";
+import { jsonLine, read } from "../doctor/logs/reading.ts";
 
 const urlOf = (index: number) => `http://10.0.0.${index + 1}:2380`;
 

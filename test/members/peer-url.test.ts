@@ -1,8 +1,8 @@
 /** The peer URL under which a member that was found is repaired. */
 import { expect, test } from "vitest";
-import type { MemberList } from "../../src/cluster-file/member-list.js";
-import { othersIn } from "../../src/jobs/connect/machines/other-members.js";
-import { peerUrlOf, type OwnAddresses } from "../../src/jobs/connect/machines/peer-url.js";
+import type { MemberList } from "../../src/cluster-file/member-list.ts";
+import { othersIn } from "../../src/jobs/connect/machines/other-members.ts";
+import { peerUrlOf, type OwnAddresses } from "../../src/jobs/connect/machines/peer-url.ts";
 
 const at = (host: number) => `http://10.0.0.${host}:2380`;
 const entry = { id: "a1", name: "a", peerUrls: [at(1)], clientUrls: ["http://10.0.0.1:2379"] };

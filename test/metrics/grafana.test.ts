@@ -2,7 +2,7 @@
 import { fileURLToPath } from "node:url";
 import ts from "typescript";
 import { expect, test } from "vitest";
-import { grafanaBoard } from "../../src/jobs/export/formats/grafana/board.js";
+import { grafanaBoard } from "../../src/jobs/export/formats/grafana/board.ts";
 
 /** The schema leaves the options of a panel to its kind, and has enums where JSON has their values. */
 const types = `

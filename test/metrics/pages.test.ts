@@ -1,9 +1,9 @@
 /** The pages that are generated from the alert rules and the metrics. */
 import { expect, test } from "vitest";
-import { alertRules, annotationsOf } from "../../src/jobs/export/formats/prometheus/rules.js";
-import { metrics } from "../../src/serve/monitor/metrics/text.js";
-import { wrap } from "../../src/render/wrap.js";
-import { fullState, now } from "./states.js";
+import { alertRules, annotationsOf } from "../../src/jobs/export/formats/prometheus/rules.ts";
+import { metrics } from "../../src/serve/monitor/metrics/text.ts";
+import { wrap } from "../../src/render/wrap.ts";
+import { fullState, now } from "./states.ts";
 
 const paragraph = (text: string): string => wrap(text, 120).join("\n");
 

@@ -4,13 +4,13 @@ import { once } from "node:events";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { said } from "../cli/quorate.js";
-import { openClient } from "../etcd-client/client.js";
-import { DatabaseCluster } from "../maintenance/database-cluster.js";
-import { freePorts } from "../support/free-ports.js";
-import { needProgram } from "../support/programs.js";
-import { onVersion } from "../support/matrix.js";
-import { ask, startServe } from "../web/served.js";
+import { said } from "../cli/quorate.ts";
+import { openClient } from "../etcd-client/client.ts";
+import { DatabaseCluster } from "../maintenance/database-cluster.ts";
+import { freePorts } from "../support/free-ports.ts";
+import { needProgram } from "../support/programs.ts";
+import { onVersion } from "../support/matrix.ts";
+import { ask, startServe } from "../web/served.ts";
 
 const patiently = { timeout: 120_000, interval: 500 };
 

@@ -3,10 +3,10 @@ import { existsSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, it } from "vitest";
-import { revoke } from "../../src/adapters/pki/revoke.js";
-import { parseSpec } from "../../src/cluster-file/load.js";
-import { exportPrometheus } from "../../src/jobs/export/monitoring.js";
-import { openClusterApi } from "../../src/world/open.js";
+import { revoke } from "../../src/adapters/pki/revoke.ts";
+import { parseSpec } from "../../src/cluster-file/load.ts";
+import { exportPrometheus } from "../../src/jobs/export/monitoring.ts";
+import { openClusterApi } from "../../src/world/open.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "quorate-scraper-"));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));

@@ -1,5 +1,5 @@
 /** States of a cluster: with nothing known, and with everything. */
-import type { BackupRow, ClusterState, Freshness, PlanView } from "../../src/serve/monitor/state.js";
+import type { BackupRow, ClusterState, Freshness, PlanView } from "../../src/serve/monitor/state.ts";
 
 export const now = 1_800_000_000_000;
 

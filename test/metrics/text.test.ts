@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
-import { grafanaBoard } from "../../src/jobs/export/formats/grafana/board.js";
-import { ruleFile } from "../../src/jobs/export/formats/prometheus/rules.js";
-import type { ClusterState } from "../../src/serve/monitor/state.js";
-import { metrics, metricsText } from "../../src/serve/monitor/metrics/text.js";
-import { fullState, now, observed, unknownState } from "./states.js";
+import { grafanaBoard } from "../../src/jobs/export/formats/grafana/board.ts";
+import { ruleFile } from "../../src/jobs/export/formats/prometheus/rules.ts";
+import type { ClusterState } from "../../src/serve/monitor/state.ts";
+import { metrics, metricsText } from "../../src/serve/monitor/metrics/text.ts";
+import { fullState, now, observed, unknownState } from "./states.ts";
 
 const namesOf = (state: ClusterState): string[] => [...new Set(metricsText([state], now).match(/(?<=^quorate_)\w+/gm))];
 

@@ -1,5 +1,5 @@
 /** A StatefulSet of our own, in the shape that Bitnami's chart gives one. */
-import type { SetManifest } from "../../src/platforms/bitnami/migration/manifests.js";
+import type { SetManifest } from "../../src/platforms/bitnami/migration/manifests.ts";
 
 export interface ChartValues {
   readonly namespace: string;

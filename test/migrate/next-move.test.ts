@@ -1,10 +1,10 @@
 /** The moves of a migration, on a model of a StatefulSet's controller and its members. */
 import { isDeepStrictEqual } from "node:util";
 import { describe, expect, test } from "vitest";
-import type { Definition, Template } from "../../src/platforms/bitnami/migration/manifests.js";
-import { nextMove, type Move, type SeenMember, type SeenSet } from "../../src/jobs/migrate/next-move.js";
-import { recordIn, textOf, type MigrationRecord } from "../../src/jobs/migrate/record.js";
-import { bitnamiSet } from "./chart.js";
+import type { Definition, Template } from "../../src/platforms/bitnami/migration/manifests.ts";
+import { nextMove, type Move, type SeenMember, type SeenSet } from "../../src/jobs/migrate/next-move.ts";
+import { recordIn, textOf, type MigrationRecord } from "../../src/jobs/migrate/record.ts";
+import { bitnamiSet } from "./chart.ts";
 
 const templateOf = (image: string): Template => ({ spec: { containers: [{ name: "etcd", image }] } });
 const before: Definition = { template: templateOf("old"), updateStrategy: { type: "RollingUpdate" } };

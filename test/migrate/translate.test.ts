@@ -1,10 +1,10 @@
 import { describe, expect, test } from "vitest";
-import { manifestsOf } from "../../src/platforms/bitnami/migration/for-git.js";
-import type { SetManifest, StartContent, Texts } from "../../src/platforms/bitnami/migration/manifests.js";
-import type { Template, TemplateContainer } from "../../src/platforms/bitnami/migration/manifests.js";
-import { controllerObstacles, cronJobNotes, helmNotes } from "../../src/platforms/bitnami/migration/owners.js";
-import { containerIn, translate } from "../../src/platforms/bitnami/migration/translate.js";
-import { bitnamiSet, type ChartValues } from "./chart.js";
+import { manifestsOf } from "../../src/platforms/bitnami/migration/for-git.ts";
+import type { SetManifest, StartContent, Texts } from "../../src/platforms/bitnami/migration/manifests.ts";
+import type { Template, TemplateContainer } from "../../src/platforms/bitnami/migration/manifests.ts";
+import { controllerObstacles, cronJobNotes, helmNotes } from "../../src/platforms/bitnami/migration/owners.ts";
+import { containerIn, translate } from "../../src/platforms/bitnami/migration/translate.ts";
+import { bitnamiSet, type ChartValues } from "./chart.ts";
 
 const usual: ChartValues = { namespace: "shop", image: "bitnami/etcd:3.5.21", members: 3, tls: false, password: true };
 const secret = "correct-horse";

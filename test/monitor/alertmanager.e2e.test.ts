@@ -5,11 +5,11 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
-import { attempt } from "../fake/attempt.js";
-import { freePorts } from "../support/free-ports.js";
-import { needProgram } from "../support/programs.js";
-import { Simulated } from "./simulated.js";
-import { eventually, startMonitor } from "./started.js";
+import { attempt } from "../fake/attempt.ts";
+import { freePorts } from "../support/free-ports.ts";
+import { needProgram } from "../support/programs.ts";
+import { Simulated } from "./simulated.ts";
+import { eventually, startMonitor } from "./started.ts";
 
 interface Listed {
   readonly labels: Record<string, string>;

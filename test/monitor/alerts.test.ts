@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
-import { nextAlerts, notificationOf } from "../../src/serve/monitor/notify/alerts.js";
-import { withCause } from "../../src/serve/monitor/notify/causes.js";
-import type { AlertCause } from "../../src/serve/monitor/state.js";
-import { mailText } from "../../src/serve/monitor/notify/mail.js";
-import type { Alert, ClusterState, MemberState } from "../../src/serve/monitor/state.js";
+import { nextAlerts, notificationOf } from "../../src/serve/monitor/notify/alerts.ts";
+import { withCause } from "../../src/serve/monitor/notify/causes.ts";
+import type { AlertCause } from "../../src/serve/monitor/state.ts";
+import { mailText } from "../../src/serve/monitor/notify/mail.ts";
+import type { Alert, ClusterState, MemberState } from "../../src/serve/monitor/state.ts";
 
 type Part = Partial<ClusterState>;
 const fresh = { at: 0, everyMs: 5_000, stale: false };

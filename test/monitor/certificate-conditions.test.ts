@@ -1,7 +1,7 @@
 /** Notifications about certificates have the limits of the alert rules. */
 import { expect, test } from "vitest";
-import { conditions } from "../../src/serve/monitor/notify/conditions.js";
-import { fullState, now } from "../metrics/states.js";
+import { conditions } from "../../src/serve/monitor/notify/conditions.ts";
+import { fullState, now } from "../metrics/states.ts";
 
 const day = 86_400_000;
 

@@ -3,14 +3,14 @@ import { X509Certificate } from "node:crypto";
 import { mkdtempSync, readdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, it, onTestFinished } from "vitest";
-import { connectionTo } from "../../src/cluster-file/connection-to.js";
-import { metricsText } from "../../src/serve/monitor/metrics/text.js";
-import type { MonitorOptions } from "../../src/serve/monitor/monitor.js";
-import { openMonitor } from "../../src/serve/monitor/open-monitor.js";
-import type { ClusterState } from "../../src/serve/monitor/state.js";
-import { openConnection } from "../../src/world/open.js";
-import { realEtcd, type RealEtcd } from "../support/real-etcd.js";
-import { eventually } from "./started.js";
+import { connectionTo } from "../../src/cluster-file/connection-to.ts";
+import { metricsText } from "../../src/serve/monitor/metrics/text.ts";
+import type { MonitorOptions } from "../../src/serve/monitor/monitor.ts";
+import { openMonitor } from "../../src/serve/monitor/open-monitor.ts";
+import type { ClusterState } from "../../src/serve/monitor/state.ts";
+import { openConnection } from "../../src/world/open.ts";
+import { realEtcd, type RealEtcd } from "../support/real-etcd.ts";
+import { eventually } from "./started.ts";
 
 const quota = 8 * 2 ** 20;
 

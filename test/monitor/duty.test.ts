@@ -3,10 +3,10 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { holderOf } from "../../src/engine/apply/lock.js";
-import { parseSpec } from "../../src/cluster-file/load.js";
-import { claimDuty } from "../../src/serve/monitor/duty.js";
-import { openWorld } from "../../src/world/open.js";
+import { holderOf } from "../../src/engine/apply/lock.ts";
+import { parseSpec } from "../../src/cluster-file/load.ts";
+import { claimDuty } from "../../src/serve/monitor/duty.ts";
+import { openWorld } from "../../src/world/open.ts";
 
 /** @param hosts how many of three have quorate's folder */
 async function contest(contenders: number, hosts: number) {

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { departureOf } from "../../src/serve/monitor/notify/endings.js";
-import type { Alert } from "../../src/serve/monitor/state.js";
-import type { StoredAction } from "../../src/jobs/heal/stored.js";
+import { departureOf } from "../../src/serve/monitor/notify/endings.ts";
+import type { Alert } from "../../src/serve/monitor/state.ts";
+import type { StoredAction } from "../../src/jobs/heal/stored.ts";
 
 const alert: Alert = { kind: "member-down", subject: "b", severity: "warning", message: "", next: "", since: 100 };
 const replacing: StoredAction = { kind: "replace", member: "b", spare: "d", at: 110, attempts: 1 };

@@ -1,9 +1,9 @@
 /** When `quorate serve` collects more than it observes anyway, and how long that counts. */
 import { expect, test } from "vitest";
-import { diagnose } from "../../src/engine/diagnosis/diagnose.js";
-import type { ClusterEvidence } from "../../src/engine/diagnosis/evidence/cluster-evidence.js";
-import { Examiner } from "../../src/serve/monitor/examiner.js";
-import type { ApiState } from "../../src/jobs/watch/api.js";
+import { diagnose } from "../../src/engine/diagnosis/diagnose.ts";
+import type { ClusterEvidence } from "../../src/engine/diagnosis/evidence/cluster-evidence.ts";
+import { Examiner } from "../../src/serve/monitor/examiner.ts";
+import type { ApiState } from "../../src/jobs/watch/api.ts";
 
 const stateWith = (silent?: string): ApiState => ({
   health: silent === undefined ? "healthy" : "degraded",

@@ -1,10 +1,10 @@
 /** The real loops on fake timers: when the monitor examines a cluster for Fix. */
 import { afterEach, expect, test, vi } from "vitest";
-import * as doctor from "../../src/jobs/doctor/doctor.js";
-import { freshExaminationMs } from "../../src/jobs/heal/policy.js";
-import * as evidence from "../../src/jobs/watch/evidence.js";
-import { pacesOf } from "../../src/serve/monitor/settings.js";
-import { fileWith, Site } from "../heal/site.js";
+import * as doctor from "../../src/jobs/doctor/doctor.ts";
+import { freshExaminationMs } from "../../src/jobs/heal/policy.ts";
+import * as evidence from "../../src/jobs/watch/evidence.ts";
+import { pacesOf } from "../../src/serve/monitor/settings.ts";
+import { fileWith, Site } from "../heal/site.ts";
 
 const paces = pacesOf({});
 let site: Site;

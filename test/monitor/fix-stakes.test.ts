@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import type { Continuation } from "../../src/engine/copies/continuation.js";
-import type { Diagnosis } from "../../src/engine/recovery/diagnosis.js";
-import { stakesOfRecovery } from "../../src/serve/monitor/runs/fix-stakes.js";
+import type { Continuation } from "../../src/engine/copies/continuation.ts";
+import type { Diagnosis } from "../../src/engine/recovery/diagnosis.ts";
+import { stakesOfRecovery } from "../../src/serve/monitor/runs/fix-stakes.ts";
 
 const stakesOf = (diagnosis: Diagnosis) =>
   stakesOfRecovery({ diagnosis, survivors: [] }, { kind: "recover", mayLoseData: true }, {});

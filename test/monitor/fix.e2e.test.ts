@@ -3,12 +3,12 @@ import { spawn } from "node:child_process";
 import { appendFileSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, beforeEach, expect, test } from "vitest";
-import type { ClusterState, Prepared, Update } from "../../src/serve/web/protocol.js";
-import { said } from "../cli/quorate.js";
-import { quickPaces, Serving } from "../heal/serving.js";
-import { DatabaseCluster } from "../maintenance/database-cluster.js";
-import { freePorts } from "../support/free-ports.js";
-import { ask, tokenIn } from "../web/served.js";
+import type { ClusterState, Prepared, Update } from "../../src/serve/web/protocol.ts";
+import { said } from "../cli/quorate.ts";
+import { quickPaces, Serving } from "../heal/serving.ts";
+import { DatabaseCluster } from "../maintenance/database-cluster.ts";
+import { freePorts } from "../support/free-ports.ts";
+import { ask, tokenIn } from "../web/served.ts";
 
 const cluster = new DatabaseCluster("3.5.30");
 const [port] = await freePorts(1);

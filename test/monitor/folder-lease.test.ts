@@ -3,10 +3,10 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
-import type { LockHolder } from "../../src/adapters/host/host.js";
-import { lockFolder, lockingRuns } from "../../src/adapters/records/folder-lock.js";
-import { holderOf } from "../../src/engine/apply/lock.js";
-import { FolderLease } from "../../src/serve/monitor/folder-lease.js";
+import type { LockHolder } from "../../src/adapters/host/host.ts";
+import { lockFolder, lockingRuns } from "../../src/adapters/records/folder-lock.ts";
+import { holderOf } from "../../src/engine/apply/lock.ts";
+import { FolderLease } from "../../src/serve/monitor/folder-lease.ts";
 
 const everyMs = 30_000;
 let records: string;

@@ -2,14 +2,14 @@
 import { appendFileSync, existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, beforeEach, expect, test } from "vitest";
-import type { Action } from "../../src/serve/monitor/state.js";
-import { openAuthority } from "../../src/adapters/pki/open-authority.js";
-import { whileLocked } from "../../src/jobs/run/locking.js";
-import { asSignedIn } from "../../src/world/actor.js";
-import { openWorld } from "../../src/world/open.js";
-import { TrustSite } from "../trust/site.js";
-import { startReceiver, type Receiver } from "./receiver.js";
-import { eventually, startMonitor, type Started } from "./started.js";
+import type { Action } from "../../src/serve/monitor/state.ts";
+import { openAuthority } from "../../src/adapters/pki/open-authority.ts";
+import { whileLocked } from "../../src/jobs/run/locking.ts";
+import { asSignedIn } from "../../src/world/actor.ts";
+import { openWorld } from "../../src/world/open.ts";
+import { TrustSite } from "../trust/site.ts";
+import { startReceiver, type Receiver } from "./receiver.ts";
+import { eventually, startMonitor, type Started } from "./started.ts";
 
 let site: TrustSite;
 let receiver: Receiver;

@@ -3,13 +3,13 @@ import { appendFileSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSy
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
-import type { MonitorSettings } from "../../src/serve/monitor/settings.js";
-import { attempt } from "../fake/attempt.js";
-import { fakeOperator, type FakeWorld } from "../fake/fake-world.js";
-import { addDropIn, dropInPath } from "../fake/with-drop-in.js";
-import { startReceiver, type Receiver } from "./receiver.js";
-import { Simulated } from "./simulated.js";
-import { eventually, startMonitor, type Started } from "./started.js";
+import type { MonitorSettings } from "../../src/serve/monitor/settings.ts";
+import { attempt } from "../fake/attempt.ts";
+import { fakeOperator, type FakeWorld } from "../fake/fake-world.ts";
+import { addDropIn, dropInPath } from "../fake/with-drop-in.ts";
+import { startReceiver, type Receiver } from "./receiver.ts";
+import { Simulated } from "./simulated.ts";
+import { eventually, startMonitor, type Started } from "./started.ts";
 
 let site: Simulated;
 let world: FakeWorld;

@@ -1,12 +1,12 @@
 /** What `quorate serve` reports and schedules for a cluster of kubeadm. */
 import { expect, test } from "vitest";
-import { conditions } from "../../src/serve/monitor/notify/conditions.js";
-import { jobs } from "../../src/serve/monitor/schedule/jobs.js";
-import type { MemberState } from "../../src/serve/monitor/state.js";
-import { kubeadmSpec } from "../causes/nodes.js";
-import { causeOf } from "../doctor/sample-evidence.js";
-import { sampleSpec } from "../fake/sample-spec.js";
-import { now, unknownState } from "../metrics/states.js";
+import { conditions } from "../../src/serve/monitor/notify/conditions.ts";
+import { jobs } from "../../src/serve/monitor/schedule/jobs.ts";
+import type { MemberState } from "../../src/serve/monitor/state.ts";
+import { kubeadmSpec } from "../causes/nodes.ts";
+import { causeOf } from "../doctor/sample-evidence.ts";
+import { sampleSpec } from "../fake/sample-spec.ts";
+import { now, unknownState } from "../metrics/states.ts";
 
 test.each<[string, Partial<MemberState>, unknown]>([
   ["is not ready", { apiServer: { ready: false, why: "it hangs" } }, "the API server of a is not ready: it hangs"],

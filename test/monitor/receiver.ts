@@ -2,7 +2,7 @@ import { once } from "node:events";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { text } from "node:stream/consumers";
-import type { Notification } from "../../src/serve/monitor/memory.js";
+import type { Notification } from "../../src/serve/monitor/memory.ts";
 
 /** A web server on loopback that takes notifications and pings. With another `status`, it refuses notifications. */
 export async function startReceiver() {

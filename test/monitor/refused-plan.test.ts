@@ -2,8 +2,8 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { Simulated } from "./simulated.js";
-import { eventually, startMonitor } from "./started.js";
+import { Simulated } from "./simulated.ts";
+import { eventually, startMonitor } from "./started.ts";
 
 test("Apply is offered again after a repair by hand, long before the hosts are due", async () => {
   const site = new Simulated(mkdtempSync(join(tmpdir(), "quorate-monitor-")));

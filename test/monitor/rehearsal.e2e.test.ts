@@ -2,14 +2,14 @@
 import { appendFileSync, mkdirSync, readdirSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, beforeEach, expect, test } from "vitest";
-import { loadSpec } from "../../src/cluster-file/load.js";
-import { metricsText } from "../../src/serve/monitor/metrics/text.js";
-import { open } from "../../src/index.js";
-import { whileLocked } from "../../src/jobs/run/locking.js";
-import { openWorld } from "../../src/world/open.js";
-import { DatabaseCluster } from "../maintenance/database-cluster.js";
-import { startReceiver, type Receiver } from "./receiver.js";
-import { eventually, startMonitor, type Started } from "./started.js";
+import { loadSpec } from "../../src/cluster-file/load.ts";
+import { metricsText } from "../../src/serve/monitor/metrics/text.ts";
+import { open } from "../../src/index.ts";
+import { whileLocked } from "../../src/jobs/run/locking.ts";
+import { openWorld } from "../../src/world/open.ts";
+import { DatabaseCluster } from "../maintenance/database-cluster.ts";
+import { startReceiver, type Receiver } from "./receiver.ts";
+import { eventually, startMonitor, type Started } from "./started.ts";
 
 const cluster = new DatabaseCluster("3.5.30");
 const file = join(cluster.folder, "cluster.yaml");

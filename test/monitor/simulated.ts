@@ -1,13 +1,13 @@
 import { copyFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { loadSpec } from "../../src/cluster-file/load.js";
-import type { Spec } from "../../src/cluster-file/spec.js";
-import { limitOf } from "../../src/serve/monitor/loop.js";
-import { pacesOf } from "../../src/serve/monitor/settings.js";
-import { Watched } from "../../src/serve/monitor/watched.js";
-import type { World } from "../../src/world/world.js";
-import { attempt } from "../fake/attempt.js";
-import { FakeWorld } from "../fake/fake-world.js";
+import { loadSpec } from "../../src/cluster-file/load.ts";
+import type { Spec } from "../../src/cluster-file/spec.ts";
+import { limitOf } from "../../src/serve/monitor/loop.ts";
+import { pacesOf } from "../../src/serve/monitor/settings.ts";
+import { Watched } from "../../src/serve/monitor/watched.ts";
+import type { World } from "../../src/world/world.ts";
+import { attempt } from "../fake/attempt.ts";
+import { FakeWorld } from "../fake/fake-world.ts";
 
 /** Cluster files in a folder, each with a fake world. They have no TLS, since fake certificates cannot be listed. */
 export class Simulated {

@@ -3,11 +3,11 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
-import * as stateFile from "../../src/serve/monitor/memory.js";
-import type { FakeWorld } from "../fake/fake-world.js";
-import { startReceiver, type Receiver } from "./receiver.js";
-import { Simulated } from "./simulated.js";
-import { eventually, startMonitor, type Started } from "./started.js";
+import * as stateFile from "../../src/serve/monitor/memory.ts";
+import type { FakeWorld } from "../fake/fake-world.ts";
+import { startReceiver, type Receiver } from "./receiver.ts";
+import { Simulated } from "./simulated.ts";
+import { eventually, startMonitor, type Started } from "./started.ts";
 
 type Memory = stateFile.Memory;
 

@@ -1,8 +1,8 @@
 /** The values of the charts are differences of readings. */
 import { expect, test } from "vitest";
-import type { MetricsReading } from "../../src/engine/diagnosis/evidence/api-evidence.js";
-import { addPoint, historyOf, type Points } from "../../src/serve/monitor/history.js";
-import { speedOf, withReading } from "../../src/jobs/watch/metrics.js";
+import type { MetricsReading } from "../../src/engine/diagnosis/evidence/api-evidence.ts";
+import { addPoint, historyOf, type Points } from "../../src/serve/monitor/history.ts";
+import { speedOf, withReading } from "../../src/jobs/watch/metrics.ts";
 
 const fsync = "etcd_disk_wal_fsync_duration_seconds_bucket";
 

@@ -1,10 +1,10 @@
 import { join } from "node:path";
 import { expect } from "vitest";
-import type { MonitorOptions } from "../../src/serve/monitor/monitor.js";
-import { openMonitor } from "../../src/serve/monitor/open-monitor.js";
-import type { MonitorSettings } from "../../src/serve/monitor/settings.js";
-import type { Change, ClusterState } from "../../src/serve/monitor/state.js";
-import { until } from "../support/until.js";
+import type { MonitorOptions } from "../../src/serve/monitor/monitor.ts";
+import { openMonitor } from "../../src/serve/monitor/open-monitor.ts";
+import type { MonitorSettings } from "../../src/serve/monitor/settings.ts";
+import type { Change, ClusterState } from "../../src/serve/monitor/state.ts";
+import { until } from "../support/until.ts";
 
 export const eventually: typeof expect.poll = (read) => expect.poll(read, { timeout: 90_000 });
 

@@ -1,9 +1,9 @@
 import { afterEach, describe, expect, test, vi } from "vitest";
-import { parseSpec } from "../../src/cluster-file/load.js";
-import { addPoint, historyOf, type Points } from "../../src/serve/monitor/history.js";
-import { Reading } from "../../src/serve/monitor/observe/reading.js";
-import { dueAt } from "../../src/serve/monitor/schedule/due.js";
-import { nextOpen } from "../../src/serve/monitor/schedule/window.js";
+import { parseSpec } from "../../src/cluster-file/load.ts";
+import { addPoint, historyOf, type Points } from "../../src/serve/monitor/history.ts";
+import { Reading } from "../../src/serve/monitor/observe/reading.ts";
+import { dueAt } from "../../src/serve/monitor/schedule/due.ts";
+import { nextOpen } from "../../src/serve/monitor/schedule/window.ts";
 
 afterEach(() => void vi.useRealTimers());
 

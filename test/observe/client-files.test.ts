@@ -1,9 +1,9 @@
 /** The edits of kubeadm's files, as people and tools write them. A YAML parser judges the result. */
 import { describe, expect, test } from "vitest";
 import { parse } from "yaml";
-import { withEtcdFlags } from "../../src/engine/observe/clients/api-server-manifest.js";
-import { etcdFlagsIn, overridesIn } from "../../src/engine/observe/clients/etcd-flags.js";
-import { externalEtcdIn, withExternalEtcd } from "../../src/engine/observe/clients/external-etcd.js";
+import { withEtcdFlags } from "../../src/engine/observe/clients/api-server-manifest.ts";
+import { etcdFlagsIn, overridesIn } from "../../src/engine/observe/clients/etcd-flags.ts";
+import { externalEtcdIn, withExternalEtcd } from "../../src/engine/observe/clients/external-etcd.ts";
 
 const flags = { endpoints: ["https://d:2379", "https://[fd00::5]:2379"], ca: "/ca", cert: "/cert", key: "/key" };
 const override = "--etcd-servers-overrides=/events#https://x:2379;https://y:2379";

@@ -1,8 +1,8 @@
 /** The next start of a client's unit, and the edits that make it follow quorate's file, on the shapes that people write. */
 import { describe, expect, test } from "vitest";
-import type { ClientProcess, HostText } from "../../src/adapters/host/host.js";
-import { parseSpec } from "../../src/cluster-file/load.js";
-import { definitionOfClient } from "../../src/engine/observe/clients/client-settings.js";
+import type { ClientProcess, HostText } from "../../src/adapters/host/host.ts";
+import { parseSpec } from "../../src/cluster-file/load.ts";
+import { definitionOfClient } from "../../src/engine/observe/clients/client-settings.ts";
 
 const clients = "clients: { kube-apiserver: { hosts: cp1 }, flannel: { hosts: cp1 } }";
 const file = `name: x\nmembers: { a: 10.0.0.1, b: 10.0.0.2, c: 10.0.0.3 }\n${clients}\n`;

@@ -1,7 +1,7 @@
 /** The log lines were printed by real etcd processes. */
 import { expect, it } from "vitest";
-import { failureIn } from "../../src/engine/diagnosis/etcd-failure.js";
-import { sampleSpec } from "../fake/sample-spec.js";
+import { failureIn } from "../../src/engine/diagnosis/etcd-failure.ts";
+import { sampleSpec } from "../fake/sample-spec.ts";
 
 const line = (level: string, msg: string, more: Readonly<Record<string, string>> = {}): string =>
   JSON.stringify({ level, ts: "2026-12-18T21:28:03.1Z", caller: "etcdmain/etcd.go:204", msg, ...more });

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { worstLines } from "../../src/engine/diagnosis/evidence/log/etcd-log.js";
+import { worstLines } from "../../src/engine/diagnosis/evidence/log/etcd-log.ts";
 
 const line = (level: string, msg: string, error?: string): string =>
   JSON.stringify({

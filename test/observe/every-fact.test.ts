@@ -1,17 +1,17 @@
 /** How changes of the observation of a healthy cluster change the facts: all cases on one page, in __golden__. */
 import { expect, it } from "vitest";
-import type { ListedMember, MemberStatus } from "../../src/adapters/etcd/cluster.js";
-import type { PathStat, Reachable } from "../../src/adapters/host/host.js";
-import type { Facts } from "../../src/engine/observe/facts.js";
-import { factsOf, plannedClusterId } from "../../src/engine/observe/facts-of.js";
-import type { EndpointObservation, Observation } from "../../src/engine/observe/observation.js";
-import { releasePath, trustPaths, trustRoot } from "../../src/engine/observe/question.js";
-import type { CertificateCheck, TrustAnchors } from "../../src/adapters/pki/authority.js";
-import { survey } from "../../src/jobs/run/survey/survey.js";
-import { attempt } from "../fake/attempt.js";
-import { FakeWorld } from "../fake/fake-world.js";
-import { sampleSpec } from "../fake/sample-spec.js";
-import { differences } from "../support/differences.js";
+import type { ListedMember, MemberStatus } from "../../src/adapters/etcd/cluster.ts";
+import type { PathStat, Reachable } from "../../src/adapters/host/host.ts";
+import type { Facts } from "../../src/engine/observe/facts.ts";
+import { factsOf, plannedClusterId } from "../../src/engine/observe/facts-of.ts";
+import type { EndpointObservation, Observation } from "../../src/engine/observe/observation.ts";
+import { releasePath, trustPaths, trustRoot } from "../../src/engine/observe/question.ts";
+import type { CertificateCheck, TrustAnchors } from "../../src/adapters/pki/authority.ts";
+import { survey } from "../../src/jobs/run/survey/survey.ts";
+import { attempt } from "../fake/attempt.ts";
+import { FakeWorld } from "../fake/fake-world.ts";
+import { sampleSpec } from "../fake/sample-spec.ts";
+import { differences } from "../support/differences.ts";
 
 const spec = sampleSpec({ settings: { "quota-backend-bytes": String(2 ** 30) } });
 const [a, b, c] = spec.members;

@@ -1,17 +1,17 @@
 /** Facts from an observation. Something unknown never counts as absent. */
 import { describe, expect, it } from "vitest";
-import type { DataFact, HostObservation } from "../../src/adapters/host/host.js";
-import { EtcdError } from "../../src/adapters/etcd/cluster.js";
-import { memberIdOf } from "../../src/adapters/etcd/identity.js";
-import { equal, factsAbout, type Facts, type MemberFacts } from "../../src/engine/observe/facts.js";
-import { factsOf, plannedClusterId } from "../../src/engine/observe/facts-of.js";
-import { markerText, readMarker } from "../../src/engine/observe/member-marker.js";
-import type { Observation } from "../../src/engine/observe/observation.js";
-import { quorum, formatQuorum } from "../../src/engine/observe/quorum.js";
-import { survey, type Survey } from "../../src/jobs/run/survey/survey.js";
-import { attempt } from "../fake/attempt.js";
-import { FakeWorld } from "../fake/fake-world.js";
-import { sampleSpec } from "../fake/sample-spec.js";
+import type { DataFact, HostObservation } from "../../src/adapters/host/host.ts";
+import { EtcdError } from "../../src/adapters/etcd/cluster.ts";
+import { memberIdOf } from "../../src/adapters/etcd/identity.ts";
+import { equal, factsAbout, type Facts, type MemberFacts } from "../../src/engine/observe/facts.ts";
+import { factsOf, plannedClusterId } from "../../src/engine/observe/facts-of.ts";
+import { markerText, readMarker } from "../../src/engine/observe/member-marker.ts";
+import type { Observation } from "../../src/engine/observe/observation.ts";
+import { quorum, formatQuorum } from "../../src/engine/observe/quorum.ts";
+import { survey, type Survey } from "../../src/jobs/run/survey/survey.ts";
+import { attempt } from "../fake/attempt.ts";
+import { FakeWorld } from "../fake/fake-world.ts";
+import { sampleSpec } from "../fake/sample-spec.ts";
 
 const spec = sampleSpec();
 

@@ -1,13 +1,13 @@
 /** Tells a member that has founded a cluster after the loss of its data from a cluster that has one member by right. */
 import { describe, expect, it } from "vitest";
-import { clusterIdOf, memberIdOf } from "../../src/adapters/etcd/identity.js";
-import type { NodeFact } from "../../src/adapters/host/node.js";
-import { isFounder, withoutFounders } from "../../src/engine/observe/founded-anew.js";
-import type { Observation } from "../../src/engine/observe/observation.js";
-import { recoveryPath, type RecoveryRecord } from "../../src/engine/observe/recovery-record.js";
-import { kubeadmSpec } from "../fake/kubeadm/kubeadm-world.js";
-import { sampleSpec } from "../fake/sample-spec.js";
-import { etcdManifest } from "../fake/kubeadm/manifests.js";
+import { clusterIdOf, memberIdOf } from "../../src/adapters/etcd/identity.ts";
+import type { NodeFact } from "../../src/adapters/host/node.ts";
+import { isFounder, withoutFounders } from "../../src/engine/observe/founded-anew.ts";
+import type { Observation } from "../../src/engine/observe/observation.ts";
+import { recoveryPath, type RecoveryRecord } from "../../src/engine/observe/recovery-record.ts";
+import { kubeadmSpec } from "../fake/kubeadm/kubeadm-world.ts";
+import { sampleSpec } from "../fake/sample-spec.ts";
+import { etcdManifest } from "../fake/kubeadm/manifests.ts";
 
 const spec = kubeadmSpec();
 const a = spec.members[0]!;

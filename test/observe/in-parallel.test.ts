@@ -1,9 +1,9 @@
 import { expect, it } from "vitest";
-import { observe } from "../../src/engine/observe/observe.js";
-import type { World } from "../../src/world/world.js";
-import { attempt } from "../fake/attempt.js";
-import { FakeWorld } from "../fake/fake-world.js";
-import { sampleSpec } from "../fake/sample-spec.js";
+import { observe } from "../../src/engine/observe/observe.ts";
+import type { World } from "../../src/world/world.ts";
+import { attempt } from "../fake/attempt.ts";
+import { FakeWorld } from "../fake/fake-world.ts";
+import { sampleSpec } from "../fake/sample-spec.ts";
 
 it("asks each member for its connections once, and waits for no host before that", async () => {
   const spec = sampleSpec();

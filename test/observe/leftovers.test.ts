@@ -1,13 +1,13 @@
 import { describe, expect, it } from "vitest";
-import type { Reachable } from "../../src/adapters/host/host.js";
-import { connectedMembers } from "../../src/engine/observe/connections.js";
-import { placeFacts } from "../../src/engine/observe/host-facts.js";
-import { belongsToOtherCluster, isOccupied, isVacated } from "../../src/engine/observe/leftovers.js";
-import type { Observation } from "../../src/engine/observe/observation.js";
-import { releasePath } from "../../src/engine/observe/question.js";
-import { markerText } from "../../src/engine/observe/member-marker.js";
-import { sampleSpec } from "../fake/sample-spec.js";
-import { startIn } from "../../src/engine/observe/member-start.js";
+import type { Reachable } from "../../src/adapters/host/host.ts";
+import { connectedMembers } from "../../src/engine/observe/connections.ts";
+import { placeFacts } from "../../src/engine/observe/host-facts.ts";
+import { belongsToOtherCluster, isOccupied, isVacated } from "../../src/engine/observe/leftovers.ts";
+import type { Observation } from "../../src/engine/observe/observation.ts";
+import { releasePath } from "../../src/engine/observe/question.ts";
+import { markerText } from "../../src/engine/observe/member-marker.ts";
+import { sampleSpec } from "../fake/sample-spec.ts";
+import { startIn } from "../../src/engine/observe/member-start.ts";
 
 const [member] = sampleSpec().members;
 if (member === undefined) throw new Error("the sample has members");

@@ -1,10 +1,10 @@
 import { describe, expect, test } from "vitest";
-import { renderRunScript } from "../../src/adapters/host/places/process/run-script.js";
-import { unitArgument } from "../../src/adapters/host/places/systemd/unit.js";
-import { versionOfImage } from "../../src/base/versions/image.js";
-import { initialMembers } from "../../src/cluster-file/flags/initial-cluster.js";
-import { foldersOf, settingOf, startIn, startOf, type MemberStart } from "../../src/engine/observe/member-start.js";
-import { etcdManifest } from "../fake/kubeadm/manifests.js";
+import { renderRunScript } from "../../src/adapters/host/places/process/run-script.ts";
+import { unitArgument } from "../../src/adapters/host/places/systemd/unit.ts";
+import { versionOfImage } from "../../src/base/versions/image.ts";
+import { initialMembers } from "../../src/cluster-file/flags/initial-cluster.ts";
+import { foldersOf, settingOf, startIn, startOf, type MemberStart } from "../../src/engine/observe/member-start.ts";
+import { etcdManifest } from "../fake/kubeadm/manifests.ts";
 
 const values = (start: MemberStart | undefined): Record<string, string> =>
   Object.fromEntries(Object.entries(start?.flags ?? {}).map(([name, { value }]) => [name, value]));

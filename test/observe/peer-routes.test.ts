@@ -1,8 +1,8 @@
 import { expect, it } from "vitest";
-import type { HostAction } from "../../src/adapters/host/host.js";
-import { observePeerRoutes } from "../../src/engine/observe/peer-routes.js";
-import type { World } from "../../src/world/world.js";
-import { sampleSpec } from "../fake/sample-spec.js";
+import type { HostAction } from "../../src/adapters/host/host.ts";
+import { observePeerRoutes } from "../../src/engine/observe/peer-routes.ts";
+import type { World } from "../../src/world/world.ts";
+import { sampleSpec } from "../fake/sample-spec.ts";
 
 const source = "10.0.0.9";
 const skipping = { "experimental-peer-skip-client-san-verification": "true" };

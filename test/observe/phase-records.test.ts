@@ -1,18 +1,18 @@
 /** What is read from the hosts' records of a restore or a recovery, which may be damaged, old or forged. */
 import { describe, expect, it } from "vitest";
-import { memberNamed } from "../../src/cluster-file/spec.js";
-import type { Reachable } from "../../src/adapters/host/host.js";
-import { mountPointsOn } from "../../src/engine/observe/host-facts.js";
-import type { Observation } from "../../src/engine/observe/observation.js";
-import { withRecovery } from "../../src/engine/observe/recovery-facts.js";
-import { isOldMember, latestRecovery, progressOf, readRecovery } from "../../src/engine/observe/recovery-record.js";
-import type { RecoveryRecord } from "../../src/engine/observe/recovery-record.js";
-import { afterRestore, restoreFacts } from "../../src/engine/observe/restore-facts.js";
-import { latestRestore, restoreOn } from "../../src/engine/observe/restore-record.js";
-import { configIn } from "../../src/engine/observe/unit-command.js";
-import { sampleRestore } from "../fake/fake-restore.js";
-import { sampleSpec } from "../fake/sample-spec.js";
-import { otherwise } from "../plan/world-of.js";
+import { memberNamed } from "../../src/cluster-file/spec.ts";
+import type { Reachable } from "../../src/adapters/host/host.ts";
+import { mountPointsOn } from "../../src/engine/observe/host-facts.ts";
+import type { Observation } from "../../src/engine/observe/observation.ts";
+import { withRecovery } from "../../src/engine/observe/recovery-facts.ts";
+import { isOldMember, latestRecovery, progressOf, readRecovery } from "../../src/engine/observe/recovery-record.ts";
+import type { RecoveryRecord } from "../../src/engine/observe/recovery-record.ts";
+import { afterRestore, restoreFacts } from "../../src/engine/observe/restore-facts.ts";
+import { latestRestore, restoreOn } from "../../src/engine/observe/restore-record.ts";
+import { configIn } from "../../src/engine/observe/unit-command.ts";
+import { sampleRestore } from "../fake/fake-restore.ts";
+import { sampleSpec } from "../fake/sample-spec.ts";
+import { otherwise } from "../plan/world-of.ts";
 
 const spec = sampleSpec();
 const a = memberNamed(spec, "a");

@@ -1,6 +1,6 @@
 /** Which members count as voters, which of them are live, and how many more may fail. */
 import { describe, expect, it } from "vitest";
-import type { Facts, MemberFacts } from "../../src/engine/observe/facts.js";
+import type { Facts, MemberFacts } from "../../src/engine/observe/facts.ts";
 import {
   answeringQuorum,
   canRemove,
@@ -15,7 +15,7 @@ import {
   reliableQuorum,
   runningQuorum,
   formatQuorum,
-} from "../../src/engine/observe/quorum.js";
+} from "../../src/engine/observe/quorum.ts";
 
 type Part = Partial<MemberFacts>;
 const member = (part: Part): MemberFacts => part as MemberFacts;

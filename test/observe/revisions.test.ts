@@ -1,7 +1,7 @@
 /** When different revisions prove different data. */
 import { expect, test } from "vitest";
-import type { MemberStatus } from "../../src/adapters/etcd/cluster.js";
-import { judgeRevisions } from "../../src/engine/observe/revisions.js";
+import type { MemberStatus } from "../../src/adapters/etcd/cluster.ts";
+import { judgeRevisions } from "../../src/engine/observe/revisions.ts";
 
 /** @param rounds the commit index, the applied index and the revision of each status */
 const series = (name: string, rounds: number[][], more = {}) => ({

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { unheardIn } from "../../src/engine/observe/unheard-peers.js";
+import { unheardIn } from "../../src/engine/observe/unheard-peers.ts";
 
 const reading = (role: string, senders: readonly string[]) =>
   new Map([

@@ -1,19 +1,19 @@
 /** Small functions that parse and compare observed values, also with almost valid input. */
 import { describe, expect, it, test } from "vitest";
-import type { ListedMember } from "../../src/adapters/etcd/cluster.js";
-import { failureIn } from "../../src/engine/diagnosis/etcd-failure.js";
-import { worstLines } from "../../src/engine/diagnosis/evidence/log/etcd-log.js";
-import { equal, withMember, type Facts, type MemberFacts } from "../../src/engine/observe/facts.js";
-import { commandLineFlags, configurationFileOf, flagsInForce } from "../../src/engine/observe/flags.js";
-import { isFragmented } from "../../src/engine/observe/database.js";
-import { otherUsers } from "../../src/engine/observe/leftovers.js";
-import { awaitedMembers, nameOf, type Listing } from "../../src/engine/observe/member-list.js";
-import { acceptedIn, readMarker } from "../../src/engine/observe/member-marker.js";
-import { reachableHost, servingUrl, type EndpointObservation } from "../../src/engine/observe/observation.js";
-import { otherClientUrls, questionFor } from "../../src/engine/observe/question.js";
-import { formatQuorum, quorum } from "../../src/engine/observe/quorum.js";
-import { includesAll, loadedCas, casIn } from "../../src/engine/observe/trusted-cas.js";
-import { sampleSpec } from "../fake/sample-spec.js";
+import type { ListedMember } from "../../src/adapters/etcd/cluster.ts";
+import { failureIn } from "../../src/engine/diagnosis/etcd-failure.ts";
+import { worstLines } from "../../src/engine/diagnosis/evidence/log/etcd-log.ts";
+import { equal, withMember, type Facts, type MemberFacts } from "../../src/engine/observe/facts.ts";
+import { commandLineFlags, configurationFileOf, flagsInForce } from "../../src/engine/observe/flags.ts";
+import { isFragmented } from "../../src/engine/observe/database.ts";
+import { otherUsers } from "../../src/engine/observe/leftovers.ts";
+import { awaitedMembers, nameOf, type Listing } from "../../src/engine/observe/member-list.ts";
+import { acceptedIn, readMarker } from "../../src/engine/observe/member-marker.ts";
+import { reachableHost, servingUrl, type EndpointObservation } from "../../src/engine/observe/observation.ts";
+import { otherClientUrls, questionFor } from "../../src/engine/observe/question.ts";
+import { formatQuorum, quorum } from "../../src/engine/observe/quorum.ts";
+import { includesAll, loadedCas, casIn } from "../../src/engine/observe/trusted-cas.ts";
+import { sampleSpec } from "../fake/sample-spec.ts";
 
 const spec = sampleSpec();
 const [a, b] = spec.members;

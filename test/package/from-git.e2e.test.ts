@@ -2,9 +2,9 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { project } from "../lab/folders.js";
-import { expectCluster, newPrefix } from "./installed.js";
-import { needNewestNpm, shell } from "./npms.js";
+import { project } from "../lab/folders.ts";
+import { expectCluster, newPrefix } from "./installed.ts";
+import { needNewestNpm, shell } from "./npms.ts";
 
 const npm = await needNewestNpm();
 

@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { project } from "../lab/folders.js";
+import { project } from "../lab/folders.ts";
 
 /** @returns the line of a page's code that installs the command @throws Error unless there is exactly one */
 export function installLineOf(page: string): string {

@@ -1,5 +1,5 @@
 /** The installed command works outside the checkout. */
-import { needNewestNpm } from "./npms.js";
-import { testReadmeInstall } from "./readme-install.js";
+import { needNewestNpm } from "./npms.ts";
+import { testReadmeInstall } from "./readme-install.ts";
 
 testReadmeInstall(await needNewestNpm());

@@ -3,7 +3,7 @@ import { mkdtempSync, realpathSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished } from "vitest";
-import { healthLines, LocalOperator, said } from "../cli/quorate.js";
+import { healthLines, LocalOperator, said } from "../cli/quorate.ts";
 
 /** @returns an empty directory, which is removed after the test */
 export function newPrefix(): string {

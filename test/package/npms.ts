@@ -8,7 +8,7 @@ import { fetchPackage } from "../../scripts/fetch-package.mjs";
 import { pack } from "../../scripts/packed.mjs";
 import { sha256Of } from "../../scripts/sha256.mjs";
 import { testCache } from "../../scripts/test-cache.mjs";
-import { project } from "../lab/folders.js";
+import { project } from "../lab/folders.ts";
 
 export interface Npm {
   readonly version: string;

@@ -2,11 +2,11 @@
 import { cpSync, existsSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { healthLines, LocalOperator } from "../cli/quorate.js";
-import { project } from "../lab/folders.js";
-import { installLineOf } from "./install-line.js";
-import { expectCluster, newPrefix } from "./installed.js";
-import { shell, type Npm } from "./npms.js";
+import { healthLines, LocalOperator } from "../cli/quorate.ts";
+import { project } from "../lab/folders.ts";
+import { installLineOf } from "./install-line.ts";
+import { expectCluster, newPrefix } from "./installed.ts";
+import { shell, type Npm } from "./npms.ts";
 
 /** Makes a clone whose files are those of the working tree, so that a change is tested before its commit. */
 async function cloneInto(folder: string): Promise<void> {

@@ -3,8 +3,8 @@ import { spawnSync } from "node:child_process";
 import { delimiter, dirname, join } from "node:path";
 import { expect, test } from "vitest";
 import { releaseNode } from "../../scripts/release-node.mjs";
-import { project } from "../lab/folders.js";
-import { filesOf, tierOf } from "../runner/files.js";
+import { project } from "../lab/folders.ts";
+import { filesOf, tierOf } from "../runner/files.ts";
 
 const node = releaseNode();
 const vitest = join(project, "node_modules", "vitest", "vitest.mjs");

@@ -3,8 +3,8 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { changesOf } from "../../scripts/changelog.mjs";
-import { versionOfQuorate } from "../../src/base/files/package-file.js";
-import { project } from "../lab/folders.js";
+import { versionOfQuorate } from "../../src/base/files/package-file.ts";
+import { project } from "../lab/folders.ts";
 
 const version = versionOfQuorate();
 const changelog = "# Changelog\n\n## 1.1.0\n\n## 1.0.10\n\n### Fixed\n\n* ten\n\n## 1.0.1\n\n* one\n";

@@ -4,9 +4,9 @@ import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { parse } from "yaml";
-import { project } from "../lab/folders.js";
-import { needProgram } from "../support/programs.js";
-import { needActionlint } from "./actionlint.js";
+import { project } from "../lab/folders.ts";
+import { needProgram } from "../support/programs.ts";
+import { needActionlint } from "./actionlint.ts";
 
 const actionlint = needActionlint();
 const shellcheck = needProgram("shellcheck");

@@ -5,20 +5,20 @@ import { readFileSync } from "node:fs";
 import { createServer } from "node:https";
 import type { AddressInfo } from "node:net";
 import { expect, onTestFinished, test, vi } from "vitest";
-import { Connection } from "../../src/adapters/etcd/transport/connection.js";
-import { httpGet } from "../../src/adapters/etcd/transport/http-get.js";
-import { unary } from "../../src/adapters/etcd/transport/request.js";
-import { chainTo } from "../../src/adapters/pki/chain.js";
-import { leafIn, readableCertificates } from "../../src/adapters/pki/leaf-certificate.js";
-import { servedCertificate } from "../../src/adapters/pki/served.js";
-import { isIssuedBy } from "../../src/base/tls/issuer.js";
-import { covers } from "../../src/base/tls/names.js";
-import { described } from "../../src/engine/diagnosis/evidence/certificates.js";
-import { textMethod } from "../etcd/transport/text-method.js";
-import { answer, fakeGrpcServer } from "../support/fake-grpc-server.js";
-import { opensslCa, opensslLeaf, remadeCa, type CertificateFiles } from "./openssl.js";
-import { testFolder } from "./test-folder.js";
-import { certificatesInPem } from "../../src/base/tls/parse.js";
+import { Connection } from "../../src/adapters/etcd/transport/connection.ts";
+import { httpGet } from "../../src/adapters/etcd/transport/http-get.ts";
+import { unary } from "../../src/adapters/etcd/transport/request.ts";
+import { chainTo } from "../../src/adapters/pki/chain.ts";
+import { leafIn, readableCertificates } from "../../src/adapters/pki/leaf-certificate.ts";
+import { servedCertificate } from "../../src/adapters/pki/served.ts";
+import { isIssuedBy } from "../../src/base/tls/issuer.ts";
+import { covers } from "../../src/base/tls/names.ts";
+import { described } from "../../src/engine/diagnosis/evidence/certificates.ts";
+import { textMethod } from "../etcd/transport/text-method.ts";
+import { answer, fakeGrpcServer } from "../support/fake-grpc-server.ts";
+import { opensslCa, opensslLeaf, remadeCa, type CertificateFiles } from "./openssl.ts";
+import { testFolder } from "./test-folder.ts";
+import { certificatesInPem } from "../../src/base/tls/parse.ts";
 
 const read = ({ cert, key }: CertificateFiles): CertificateFiles => ({
   cert: readFileSync(cert, "utf8"),

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { isNewSwitch, joinSwitches } from "../../src/adapters/pki/auth-switch.js";
+import { isNewSwitch, joinSwitches } from "../../src/adapters/pki/auth-switch.ts";
 
 const on = { at: 1, isEnabled: true, clusterId: "a1", index: "20" };
 const off = { at: 2, isEnabled: false, clusterId: "a1", index: "30" };

@@ -3,11 +3,11 @@ import { readdirSync, readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { inspect } from "node:util";
 import { expect, test } from "vitest";
-import { openAuthority } from "../../src/adapters/pki/open-authority.js";
-import { exampleMembers, exampleSpec } from "./example-spec.js";
-import { invariant } from "../../src/base/errors/errors.js";
-import type { MemberTrust } from "../../src/adapters/pki/authority.js";
-import { testFolder } from "./test-folder.js";
+import { openAuthority } from "../../src/adapters/pki/open-authority.ts";
+import { exampleMembers, exampleSpec } from "./example-spec.ts";
+import { invariant } from "../../src/base/errors/errors.ts";
+import type { MemberTrust } from "../../src/adapters/pki/authority.ts";
+import { testFolder } from "./test-folder.ts";
 
 async function textOf(trust: MemberTrust, name: string): Promise<string> {
   const file = trust.files.find((candidate) => candidate.name === name);

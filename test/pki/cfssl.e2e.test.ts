@@ -3,15 +3,15 @@ import { execFileSync } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { fromCfssl } from "../../src/adapters/pki/cfssl.js";
-import { checkSupplied } from "../../src/adapters/pki/supplied.js";
-import { inspectPem } from "./inspect-pem.js";
-import { openAuthority } from "../../src/adapters/pki/open-authority.js";
-import { etcdFolder } from "../support/etcd-binaries.js";
-import { onVersion } from "../support/matrix.js";
-import { gencert } from "./real-cfssl.js";
-import { testFolder } from "./test-folder.js";
-import { loopbackSpec, trustedEtcd } from "./trusted-etcd.js";
+import { fromCfssl } from "../../src/adapters/pki/cfssl.ts";
+import { checkSupplied } from "../../src/adapters/pki/supplied.ts";
+import { inspectPem } from "./inspect-pem.ts";
+import { openAuthority } from "../../src/adapters/pki/open-authority.ts";
+import { etcdFolder } from "../support/etcd-binaries.ts";
+import { onVersion } from "../support/matrix.ts";
+import { gencert } from "./real-cfssl.ts";
+import { testFolder } from "./test-folder.ts";
+import { loopbackSpec, trustedEtcd } from "./trusted-etcd.ts";
 
 const names = [{ C: "CN", ST: "BeiJing", L: "BeiJing", O: "k8s", OU: "System" }];
 const config = {

@@ -2,12 +2,12 @@
 import { readFileSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { exportCfsslNames } from "../../src/adapters/pki/export-files.js";
-import { fromCfssl, type JsonFile } from "../../src/adapters/pki/cfssl.js";
-import { openAuthority } from "../../src/adapters/pki/open-authority.js";
-import { exampleSpec } from "./example-spec.js";
-import { openssl } from "./openssl.js";
-import { testFolder } from "./test-folder.js";
+import { exportCfsslNames } from "../../src/adapters/pki/export-files.ts";
+import { fromCfssl, type JsonFile } from "../../src/adapters/pki/cfssl.ts";
+import { openAuthority } from "../../src/adapters/pki/open-authority.ts";
+import { exampleSpec } from "./example-spec.ts";
+import { openssl } from "./openssl.ts";
+import { testFolder } from "./test-folder.ts";
 
 const file = (path: string, content: unknown): JsonFile => ({
   path,

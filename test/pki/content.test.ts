@@ -2,11 +2,11 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { openAuthority } from "../../src/adapters/pki/open-authority.js";
-import type { KeyAlgorithm } from "../../src/cluster-file/spec.js";
-import { endpoint, exampleMember, exampleSpec } from "./example-spec.js";
-import { describe, openssl, verify } from "./openssl.js";
-import { testFolder } from "./test-folder.js";
+import { openAuthority } from "../../src/adapters/pki/open-authority.ts";
+import type { KeyAlgorithm } from "../../src/cluster-file/spec.ts";
+import { endpoint, exampleMember, exampleSpec } from "./example-spec.ts";
+import { describe, openssl, verify } from "./openssl.ts";
+import { testFolder } from "./test-folder.ts";
 
 const algorithms: readonly [KeyAlgorithm, string, string][] = [
   ["ecdsa-p256", "NIST CURVE: P-256", "ecdsa-with-SHA256"],

@@ -1,6 +1,6 @@
 /** A resolved spec with three local members, for tests of certificates. */
 import { join } from "node:path";
-import type { Endpoint, MemberSpec, Spec, TlsSpec } from "../../src/cluster-file/spec.js";
+import type { Endpoint, MemberSpec, Spec, TlsSpec } from "../../src/cluster-file/spec.ts";
 
 const inUrl = (address: string): string => (address.includes(":") ? `[${address}]` : address);
 

@@ -1,7 +1,7 @@
 import { X509Certificate } from "node:crypto";
-import type { CertificateFacts } from "../../src/adapters/pki/authority.js";
-import { factsOf } from "../../src/adapters/pki/inspect.js";
-import { certificatesIn } from "../../src/adapters/pki/pem.js";
+import type { CertificateFacts } from "../../src/adapters/pki/authority.ts";
+import { factsOf } from "../../src/adapters/pki/inspect.ts";
+import { certificatesIn } from "../../src/adapters/pki/pem.ts";
 
 /** The facts of every certificate in a PEM text, in order. */
 export const inspectPem = (pem: string, where = "the certificate", now = Date.now()): CertificateFacts[] =>

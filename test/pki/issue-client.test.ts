@@ -2,14 +2,14 @@ import { readFileSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
-import { inspectPem, serialOf } from "./inspect-pem.js";
-import { issueClient } from "../../src/adapters/pki/issue-client.js";
-import { issuedClients } from "../../src/adapters/pki/issued-clients.js";
-import { caOf } from "../../src/adapters/pki/open-authority.js";
-import { revocationList } from "../../src/adapters/pki/revocations.js";
-import { exampleSpec } from "./example-spec.js";
-import { openssl, verify } from "./openssl.js";
-import { testFolder } from "./test-folder.js";
+import { inspectPem, serialOf } from "./inspect-pem.ts";
+import { issueClient } from "../../src/adapters/pki/issue-client.ts";
+import { issuedClients } from "../../src/adapters/pki/issued-clients.ts";
+import { caOf } from "../../src/adapters/pki/open-authority.ts";
+import { revocationList } from "../../src/adapters/pki/revocations.ts";
+import { exampleSpec } from "./example-spec.ts";
+import { openssl, verify } from "./openssl.ts";
+import { testFolder } from "./test-folder.ts";
 
 test("issues a certificate for client use only, with the requested name", async () => {
   const folder = testFolder();

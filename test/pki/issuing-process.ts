@@ -1,6 +1,6 @@
 /** Issues one member's certificates: `issuing-process.ts STATE_FOLDER MEMBER`. */
-import { openAuthority } from "../../src/adapters/pki/open-authority.js";
-import { exampleSpec } from "./example-spec.js";
+import { openAuthority } from "../../src/adapters/pki/open-authority.ts";
+import { exampleSpec } from "./example-spec.ts";
 
 const [folder, member] = process.argv.slice(2);
 if (folder === undefined || member === undefined) throw new Error("usage: issuing-process.ts STATE_FOLDER MEMBER");

@@ -2,12 +2,12 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import type { Authority, MemberTrust } from "../../src/adapters/pki/authority.js";
-import { openAuthority } from "../../src/adapters/pki/open-authority.js";
-import type { Spec } from "../../src/cluster-file/spec.js";
-import { endpoint, exampleMember, exampleMembers, exampleSpec } from "./example-spec.js";
-import { opensslCa, opensslLeaf } from "./openssl.js";
-import { testFolder } from "./test-folder.js";
+import type { Authority, MemberTrust } from "../../src/adapters/pki/authority.ts";
+import { openAuthority } from "../../src/adapters/pki/open-authority.ts";
+import type { Spec } from "../../src/cluster-file/spec.ts";
+import { endpoint, exampleMember, exampleMembers, exampleSpec } from "./example-spec.ts";
+import { opensslCa, opensslLeaf } from "./openssl.ts";
+import { testFolder } from "./test-folder.ts";
 
 const day = 24 * 60 * 60 * 1000;
 

@@ -6,11 +6,11 @@ import { existsSync, readFileSync } from "node:fs";
 import type { FileHandle } from "node:fs/promises";
 import { join } from "node:path";
 import { beforeEach, expect, test } from "vitest";
-import type { Authority } from "../../src/adapters/pki/authority.js";
-import { openAuthority } from "../../src/adapters/pki/open-authority.js";
-import { replaceFileFunctions } from "../support/replaced-files.js";
-import { exampleSpec } from "./example-spec.js";
-import { testFolder } from "./test-folder.js";
+import type { Authority } from "../../src/adapters/pki/authority.ts";
+import { openAuthority } from "../../src/adapters/pki/open-authority.ts";
+import { replaceFileFunctions } from "../support/replaced-files.ts";
+import { exampleSpec } from "./example-spec.ts";
+import { testFolder } from "./test-folder.ts";
 
 /** Writing calls until the simulated kill. Every later call fails, also in clean-up code. */
 const budget = { calls: Number.POSITIVE_INFINITY };

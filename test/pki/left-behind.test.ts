@@ -2,17 +2,17 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { issueClient } from "../../src/adapters/pki/issue-client.js";
-import { makeNextCa } from "../../src/adapters/pki/next-ca.js";
-import { openAuthority } from "../../src/adapters/pki/open-authority.js";
-import { loadSpec } from "../../src/cluster-file/load.js";
-import type { Spec } from "../../src/cluster-file/spec.js";
-import { collectCertificates } from "../../src/jobs/certs/collect-certificates.js";
-import { revoke } from "../../src/jobs/certs/revoke.js";
-import { openWorld } from "../../src/world/open.js";
-import { needsAttention, type Certificates } from "../../src/jobs/certs/certificate-rows.js";
-import { freePorts } from "../support/free-ports.js";
-import { testFolder } from "./test-folder.js";
+import { issueClient } from "../../src/adapters/pki/issue-client.ts";
+import { makeNextCa } from "../../src/adapters/pki/next-ca.ts";
+import { openAuthority } from "../../src/adapters/pki/open-authority.ts";
+import { loadSpec } from "../../src/cluster-file/load.ts";
+import type { Spec } from "../../src/cluster-file/spec.ts";
+import { collectCertificates } from "../../src/jobs/certs/collect-certificates.ts";
+import { revoke } from "../../src/jobs/certs/revoke.ts";
+import { openWorld } from "../../src/world/open.ts";
+import { needsAttention, type Certificates } from "../../src/jobs/certs/certificate-rows.ts";
+import { freePorts } from "../support/free-ports.ts";
+import { testFolder } from "./test-folder.ts";
 
 /** The records after a finished rotation, in which the client `gone` got no new certificate. */
 async function rotated(): Promise<Spec> {

@@ -2,9 +2,9 @@
 import { readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { expect, onTestFinished, test, vi } from "vitest";
-import { openAuthority } from "../../src/adapters/pki/open-authority.js";
-import { exampleSpec } from "./example-spec.js";
-import { testFolder } from "./test-folder.js";
+import { openAuthority } from "../../src/adapters/pki/open-authority.ts";
+import { exampleSpec } from "./example-spec.ts";
+import { testFolder } from "./test-folder.ts";
 
 test("reads and checks certificates without loading the X.509 library", async () => {
   const folder = testFolder();
@@ -26,17 +26,17 @@ test("reads and checks certificates without loading the X.509 library", async ()
 
 /** @returns `openAuthority` of modules that cannot load the X.509 library */
 async function withoutLibrary(): Promise<typeof openAuthority> {
-  vi.doMock("../../src/adapters/pki/library.js", () => ({
+  vi.doMock("../../src/adapters/pki/library.ts", () => ({
     x509: () => {
       throw new Error("the X.509 library was loaded");
     },
   }));
   onTestFinished(() => {
-    vi.doUnmock("../../src/adapters/pki/library.js");
+    vi.doUnmock("../../src/adapters/pki/library.ts");
     vi.resetModules();
   });
   vi.resetModules();
-  return (await import("../../src/adapters/pki/open-authority.js")).openAuthority;
+  return (await import("../../src/adapters/pki/open-authority.ts")).openAuthority;
 }
 
 test("returns no certificates for a cluster without TLS", async () => {

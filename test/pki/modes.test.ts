@@ -2,11 +2,11 @@
 import { lstatSync, readdirSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { afterEach, expect, onTestFinished, test } from "vitest";
-import { issueClient } from "../../src/adapters/pki/issue-client.js";
-import { openAuthority } from "../../src/adapters/pki/open-authority.js";
-import { replaceFileFunctions } from "../support/replaced-files.js";
-import { exampleSpec } from "./example-spec.js";
-import { testFolder } from "./test-folder.js";
+import { issueClient } from "../../src/adapters/pki/issue-client.ts";
+import { openAuthority } from "../../src/adapters/pki/open-authority.ts";
+import { replaceFileFunctions } from "../support/replaced-files.ts";
+import { exampleSpec } from "./example-spec.ts";
+import { testFolder } from "./test-folder.ts";
 
 /** The mode of each path right after it was made, in octal. */
 const modes = new Map<string, string>();

@@ -3,12 +3,12 @@ import { X509Certificate } from "node:crypto";
 import { isIP } from "node:net";
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
-import type { MemberTrust } from "../../src/adapters/pki/authority.js";
-import { missingNames } from "../../src/adapters/pki/judge.js";
-import { openAuthority } from "../../src/adapters/pki/open-authority.js";
-import { peerProfile, serverProfile } from "../../src/adapters/pki/profile.js";
-import { endpoint, exampleMember, exampleSpec } from "./example-spec.js";
-import { testFolder } from "./test-folder.js";
+import type { MemberTrust } from "../../src/adapters/pki/authority.ts";
+import { missingNames } from "../../src/adapters/pki/judge.ts";
+import { openAuthority } from "../../src/adapters/pki/open-authority.ts";
+import { peerProfile, serverProfile } from "../../src/adapters/pki/profile.ts";
+import { endpoint, exampleMember, exampleSpec } from "./example-spec.ts";
+import { testFolder } from "./test-folder.ts";
 
 const label = fc.stringMatching(/^[a-z0-9]([a-z0-9-]{0,10}[a-z0-9])?$/);
 const hostName = fc.tuple(label, fc.stringMatching(/^[a-z]{2,5}$/)).map((parts) => parts.join("."));

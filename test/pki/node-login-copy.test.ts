@@ -3,14 +3,14 @@ import { existsSync, mkdtempSync, readFileSync, rmSync, statSync } from "node:fs
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
-import type { Host, HostAction } from "../../src/adapters/host/host.js";
-import { refreshNodeLogin, type NodeLogin } from "../../src/adapters/pki/node-login.js";
-import { QuorateError } from "../../src/base/errors/errors.js";
-import type { MemberSpec, Spec } from "../../src/cluster-file/spec.js";
-import { readNodeLogins } from "../../src/world/node-logins.js";
-import { kubeadmSpec } from "../fake/kubeadm/kubeadm-world.js";
-import { pkiFolder } from "../fake/kubeadm/manifests.js";
-import { testAuthority } from "../support/test-certificates.js";
+import type { Host, HostAction } from "../../src/adapters/host/host.ts";
+import { refreshNodeLogin, type NodeLogin } from "../../src/adapters/pki/node-login.ts";
+import { QuorateError } from "../../src/base/errors/errors.ts";
+import type { MemberSpec, Spec } from "../../src/cluster-file/spec.ts";
+import { readNodeLogins } from "../../src/world/node-logins.ts";
+import { kubeadmSpec } from "../fake/kubeadm/kubeadm-world.ts";
+import { pkiFolder } from "../fake/kubeadm/manifests.ts";
+import { testAuthority } from "../support/test-certificates.ts";
 
 const dayMs = 86_400_000;
 

@@ -2,12 +2,12 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { kubeadmAuthority } from "../../src/adapters/pki/kubeadm-authority.js";
-import { refreshNodeLogin, type NodeLogin } from "../../src/adapters/pki/node-login.js";
-import { parseSpec } from "../../src/cluster-file/load.js";
-import { kubeadmFile } from "../causes/nodes.js";
-import { testAuthority } from "../support/test-certificates.js";
-import { testFolder } from "./test-folder.js";
+import { kubeadmAuthority } from "../../src/adapters/pki/kubeadm-authority.ts";
+import { refreshNodeLogin, type NodeLogin } from "../../src/adapters/pki/node-login.ts";
+import { parseSpec } from "../../src/cluster-file/load.ts";
+import { kubeadmFile } from "../causes/nodes.ts";
+import { testAuthority } from "../support/test-certificates.ts";
+import { testFolder } from "./test-folder.ts";
 
 function site() {
   const folder = testFolder();

@@ -6,12 +6,12 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { generateX25519Identity, identityToRecipient } from "age-encryption";
 import { afterAll, expect, it } from "vitest";
-import { readKeyFile, readTlsFile } from "../../src/adapters/pki/key-file.js";
-import { readCertificateFile } from "../../src/adapters/pki/supplied-pem.js";
-import { seal, unseal } from "../../src/adapters/records/seal.js";
-import { readIdentityFile, readStateFile } from "../../src/adapters/records/state-file.js";
-import type { QuorateError } from "../../src/base/errors/errors.js";
-import { readSecretLine } from "../../src/base/files/secret-file.js";
+import { readKeyFile, readTlsFile } from "../../src/adapters/pki/key-file.ts";
+import { readCertificateFile } from "../../src/adapters/pki/supplied-pem.ts";
+import { seal, unseal } from "../../src/adapters/records/seal.ts";
+import { readIdentityFile, readStateFile } from "../../src/adapters/records/state-file.ts";
+import type { QuorateError } from "../../src/base/errors/errors.ts";
+import { readSecretLine } from "../../src/base/files/secret-file.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "quorate-forms-"));
 afterAll(() => rmSync(folder, { recursive: true }));

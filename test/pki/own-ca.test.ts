@@ -5,11 +5,11 @@ import { createPrivateKey } from "node:crypto";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { expect, onTestFinished, test } from "vitest";
-import { openAuthority } from "../../src/adapters/pki/open-authority.js";
-import { Secret } from "../../src/adapters/pki/secret.js";
-import { exampleSpec } from "./example-spec.js";
-import { openssl, opensslCa } from "./openssl.js";
-import { testFolder } from "./test-folder.js";
+import { openAuthority } from "../../src/adapters/pki/open-authority.ts";
+import { Secret } from "../../src/adapters/pki/secret.ts";
+import { exampleSpec } from "./example-spec.ts";
+import { openssl, opensslCa } from "./openssl.ts";
+import { testFolder } from "./test-folder.ts";
 
 const caFile = (folder: string): string => join(folder, "pki", "ca.pem");
 const keyFile = (folder: string): string => join(folder, "pki", "ca-key.pem");

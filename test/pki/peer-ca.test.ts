@@ -1,12 +1,12 @@
 /** With `tls.peer-ca`, peer certificates are of that CA and of no other. openssl is the judge. */
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import type { Authority, InstalledSet } from "../../src/adapters/pki/authority.js";
-import { openAuthority } from "../../src/adapters/pki/open-authority.js";
-import type { TlsSpec } from "../../src/cluster-file/spec.js";
-import { exampleSpec } from "./example-spec.js";
-import { opensslCa, verify } from "./openssl.js";
-import { testFolder } from "./test-folder.js";
+import type { Authority, InstalledSet } from "../../src/adapters/pki/authority.ts";
+import { openAuthority } from "../../src/adapters/pki/open-authority.ts";
+import type { TlsSpec } from "../../src/cluster-file/spec.ts";
+import { exampleSpec } from "./example-spec.ts";
+import { opensslCa, verify } from "./openssl.ts";
+import { testFolder } from "./test-folder.ts";
 
 function twoCas() {
   const folder = testFolder();

@@ -2,11 +2,11 @@
 import { readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import type { Authority } from "../../src/adapters/pki/authority.js";
-import { openAuthority } from "../../src/adapters/pki/open-authority.js";
-import { exampleSpec } from "./example-spec.js";
-import { describe, opensslCa, opensslLeaf } from "./openssl.js";
-import { testFolder } from "./test-folder.js";
+import type { Authority } from "../../src/adapters/pki/authority.ts";
+import { openAuthority } from "../../src/adapters/pki/open-authority.ts";
+import { exampleSpec } from "./example-spec.ts";
+import { describe, opensslCa, opensslLeaf } from "./openssl.ts";
+import { testFolder } from "./test-folder.ts";
 
 async function issued(authority: Authority) {
   const { files } = await authority.issue("kube-node1");

@@ -2,10 +2,10 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { openAuthority } from "../../src/adapters/pki/open-authority.js";
-import { exampleSpec } from "./example-spec.js";
-import { describe, openssl, verify } from "./openssl.js";
-import { testFolder } from "./test-folder.js";
+import { openAuthority } from "../../src/adapters/pki/open-authority.ts";
+import { exampleSpec } from "./example-spec.ts";
+import { describe, openssl, verify } from "./openssl.ts";
+import { testFolder } from "./test-folder.ts";
 
 /** A request by openssl for a name and CA rights that must not be granted. */
 function greedyRequest(folder: string, name: string, newkey: readonly string[]): string {

@@ -2,14 +2,14 @@
 import { readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { issueClient } from "../../src/adapters/pki/issue-client.js";
-import { caOf } from "../../src/adapters/pki/open-authority.js";
-import { serialOf } from "./inspect-pem.js";
-import { revocationList } from "../../src/adapters/pki/revocations.js";
-import { onVersion } from "../support/matrix.js";
-import { httpStatus } from "../support/http-status.js";
-import { testFolder } from "./test-folder.js";
-import { loopbackSpec, trustedEtcd } from "./trusted-etcd.js";
+import { issueClient } from "../../src/adapters/pki/issue-client.ts";
+import { caOf } from "../../src/adapters/pki/open-authority.ts";
+import { serialOf } from "./inspect-pem.ts";
+import { revocationList } from "../../src/adapters/pki/revocations.ts";
+import { onVersion } from "../support/matrix.ts";
+import { httpStatus } from "../support/http-status.ts";
+import { testFolder } from "./test-folder.ts";
+import { loopbackSpec, trustedEtcd } from "./trusted-etcd.ts";
 
 const day = 86_400_000;
 /** One patch version per minor version. */

@@ -1,16 +1,16 @@
 /** Revocation of certificates, and the CRL that quorate writes. */
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { issueClient } from "../../src/adapters/pki/issue-client.js";
-import { pkiFolder } from "../../src/adapters/pki/files.js";
-import { openAuthority } from "../../src/adapters/pki/open-authority.js";
-import { revoke } from "../../src/adapters/pki/revoke.js";
-import { readRevocations } from "../../src/adapters/pki/revocation-record.js";
-import type { Spec } from "../../src/cluster-file/spec.js";
-import { openssl, opensslCa } from "./openssl.js";
-import { exampleMember, exampleSpec } from "./example-spec.js";
-import { serialOf } from "./inspect-pem.js";
-import { testFolder } from "./test-folder.js";
+import { issueClient } from "../../src/adapters/pki/issue-client.ts";
+import { pkiFolder } from "../../src/adapters/pki/files.ts";
+import { openAuthority } from "../../src/adapters/pki/open-authority.ts";
+import { revoke } from "../../src/adapters/pki/revoke.ts";
+import { readRevocations } from "../../src/adapters/pki/revocation-record.ts";
+import type { Spec } from "../../src/cluster-file/spec.ts";
+import { openssl, opensslCa } from "./openssl.ts";
+import { exampleMember, exampleSpec } from "./example-spec.ts";
+import { serialOf } from "./inspect-pem.ts";
+import { testFolder } from "./test-folder.ts";
 
 const day = 86_400_000;
 const listed = (spec: Spec): string =>

@@ -1,6 +1,6 @@
 import { inspect } from "node:util";
 import { expect, test } from "vitest";
-import { revealed, Secret } from "../../src/adapters/pki/secret.js";
+import { revealed, Secret } from "../../src/adapters/pki/secret.ts";
 
 test("a secret is visible only through reveal()", () => {
   const secret = new Secret("correct horse");

@@ -4,14 +4,14 @@ import { connect, createServer, type TlsOptions } from "node:tls";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import type { ClientIdentity } from "../../src/adapters/pki/authority.js";
-import { inspectPem } from "./inspect-pem.js";
-import { openAuthority } from "../../src/adapters/pki/open-authority.js";
-import { servedCertificate } from "../../src/adapters/pki/served.js";
-import type { KeyAlgorithm } from "../../src/cluster-file/spec.js";
-import { exampleMember, exampleSpec } from "./example-spec.js";
-import { opensslCa, opensslLeaf } from "./openssl.js";
-import { testFolder } from "./test-folder.js";
+import type { ClientIdentity } from "../../src/adapters/pki/authority.ts";
+import { inspectPem } from "./inspect-pem.ts";
+import { openAuthority } from "../../src/adapters/pki/open-authority.ts";
+import { servedCertificate } from "../../src/adapters/pki/served.ts";
+import type { KeyAlgorithm } from "../../src/cluster-file/spec.ts";
+import { exampleMember, exampleSpec } from "./example-spec.ts";
+import { opensslCa, opensslLeaf } from "./openssl.ts";
+import { testFolder } from "./test-folder.ts";
 
 async function listen(server: Server): Promise<number> {
   server.listen(0, "127.0.0.1");

@@ -1,7 +1,7 @@
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { publishSet, readLive } from "../../src/adapters/pki/sets.js";
-import { testFolder } from "./test-folder.js";
+import { publishSet, readLive } from "../../src/adapters/pki/sets.ts";
+import { testFolder } from "./test-folder.ts";
 
 test("publishes an earlier set again", async () => {
   const folder = join(testFolder(), "client");

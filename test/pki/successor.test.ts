@@ -4,16 +4,16 @@ import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { stringify } from "yaml";
-import { issueClient } from "../../src/adapters/pki/issue-client.js";
-import { isRotating, makeSuccessor } from "../../src/adapters/pki/next-ca.js";
-import { openAuthority } from "../../src/adapters/pki/open-authority.js";
-import { parseSpec } from "../../src/cluster-file/load.js";
-import type { Spec } from "../../src/cluster-file/spec.js";
-import { open } from "../../src/index.js";
-import { withoutSuppliedCa } from "../../src/jobs/certs/without-supplied-ca.js";
-import { exampleSpec } from "./example-spec.js";
-import { opensslCa, opensslLeaf } from "./openssl.js";
-import { testFolder } from "./test-folder.js";
+import { issueClient } from "../../src/adapters/pki/issue-client.ts";
+import { isRotating, makeSuccessor } from "../../src/adapters/pki/next-ca.ts";
+import { openAuthority } from "../../src/adapters/pki/open-authority.ts";
+import { parseSpec } from "../../src/cluster-file/load.ts";
+import type { Spec } from "../../src/cluster-file/spec.ts";
+import { open } from "../../src/index.ts";
+import { withoutSuppliedCa } from "../../src/jobs/certs/without-supplied-ca.ts";
+import { exampleSpec } from "./example-spec.ts";
+import { opensslCa, opensslLeaf } from "./openssl.ts";
+import { testFolder } from "./test-folder.ts";
 
 /** The same records, with the cluster file from before the edit and from after it. */
 async function specs(): Promise<{ supplied: Spec; own: Spec; folder: string }> {

@@ -2,13 +2,13 @@
 import { chmodSync, copyFileSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import type { ErrorCode } from "../../src/base/errors/errors.js";
-import { checkSupplied } from "../../src/adapters/pki/supplied.js";
-import { openAuthority } from "../../src/adapters/pki/open-authority.js";
-import { Secret } from "../../src/adapters/pki/secret.js";
-import { exampleMembers, exampleSpec } from "./example-spec.js";
-import { openssl, opensslCa, opensslLeaf, type CertificateFiles } from "./openssl.js";
-import { testFolder } from "./test-folder.js";
+import type { ErrorCode } from "../../src/base/errors/errors.ts";
+import { checkSupplied } from "../../src/adapters/pki/supplied.ts";
+import { openAuthority } from "../../src/adapters/pki/open-authority.ts";
+import { Secret } from "../../src/adapters/pki/secret.ts";
+import { exampleMembers, exampleSpec } from "./example-spec.ts";
+import { openssl, opensslCa, opensslLeaf, type CertificateFiles } from "./openssl.ts";
+import { testFolder } from "./test-folder.ts";
 
 const allAddresses = `IP:127.0.0.1,${exampleMembers.map((member) => `IP:${member.address}`).join(",")}`;
 const dayMilliseconds = 24 * 60 * 60 * 1000;

@@ -2,16 +2,16 @@
 import { mkdirSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { onTestFinished } from "vitest";
-import type { Authority, ClientIdentity, MemberTrust } from "../../src/adapters/pki/authority.js";
-import { peerNameOf } from "../../src/adapters/pki/names.js";
-import { openAuthority } from "../../src/adapters/pki/open-authority.js";
-import type { MemberSpec, Spec, TlsSpec } from "../../src/cluster-file/spec.js";
-import { etcdFolder } from "../support/etcd-binaries.js";
-import { freePorts } from "../support/free-ports.js";
-import { httpStatus } from "../support/http-status.js";
-import { RealMember } from "../support/real-member.js";
-import { until } from "../support/until.js";
-import { endpoint, exampleMember, exampleSpec } from "./example-spec.js";
+import type { Authority, ClientIdentity, MemberTrust } from "../../src/adapters/pki/authority.ts";
+import { peerNameOf } from "../../src/adapters/pki/names.ts";
+import { openAuthority } from "../../src/adapters/pki/open-authority.ts";
+import type { MemberSpec, Spec, TlsSpec } from "../../src/cluster-file/spec.ts";
+import { etcdFolder } from "../support/etcd-binaries.ts";
+import { freePorts } from "../support/free-ports.ts";
+import { httpStatus } from "../support/http-status.ts";
+import { RealMember } from "../support/real-member.ts";
+import { until } from "../support/until.ts";
+import { endpoint, exampleMember, exampleSpec } from "./example-spec.ts";
 
 export interface TrustedEtcd {
   readonly spec: Spec;

@@ -2,13 +2,13 @@
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import type { AuthData } from "../../src/adapters/etcd/database/auth-data.js";
-import { openPasswords } from "../../src/adapters/pki/user-passwords.js";
-import { entriesWithoutHashes } from "../../src/adapters/records/exported-entries.js";
-import { usersValue, valuesWithoutHashes } from "../../src/adapters/records/shared/users-value.js";
-import { changesAfter, withChanges } from "../../src/data/salvage/later-users.js";
-import { sampleSpec } from "../fake/sample-spec.js";
-import { testFolder } from "./test-folder.js";
+import type { AuthData } from "../../src/adapters/etcd/database/auth-data.ts";
+import { openPasswords } from "../../src/adapters/pki/user-passwords.ts";
+import { entriesWithoutHashes } from "../../src/adapters/records/exported-entries.ts";
+import { usersValue, valuesWithoutHashes } from "../../src/adapters/records/shared/users-value.ts";
+import { changesAfter, withChanges } from "../../src/data/salvage/later-users.ts";
+import { sampleSpec } from "../fake/sample-spec.ts";
+import { testFolder } from "./test-folder.ts";
 
 const users = { app: { roles: [], password: { kind: "generated" } } } as const;
 

@@ -3,10 +3,10 @@ import { mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from "node
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
-import { Secret } from "../../src/adapters/pki/secret.js";
-import { openPasswords, type PasswordOptions } from "../../src/adapters/pki/user-passwords.js";
-import { sampleSpec } from "../fake/sample-spec.js";
-import type { Passwords } from "../../src/adapters/pki/passwords.js";
+import { Secret } from "../../src/adapters/pki/secret.ts";
+import { openPasswords, type PasswordOptions } from "../../src/adapters/pki/user-passwords.ts";
+import { sampleSpec } from "../fake/sample-spec.ts";
+import type { Passwords } from "../../src/adapters/pki/passwords.ts";
 
 let folder: string;
 beforeEach(() => {

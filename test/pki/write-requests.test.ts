@@ -2,10 +2,10 @@
 import { appendFileSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { requestCertificates, type RequestedCertificates } from "../../src/jobs/certs/csr.js";
-import { fileContext } from "../../src/jobs/connect/file-context.js";
-import { openssl } from "./openssl.js";
-import { testFolder } from "./test-folder.js";
+import { requestCertificates, type RequestedCertificates } from "../../src/jobs/certs/csr.ts";
+import { fileContext } from "../../src/jobs/connect/file-context.ts";
+import { openssl } from "./openssl.ts";
+import { testFolder } from "./test-folder.ts";
 
 function site(more = ""): string {
   const folder = testFolder();

@@ -3,12 +3,12 @@ import { readdirSync, readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import type { Disturbance, LockHolder, StopEffect } from "../../src/adapters/host/host.js";
-import { setOff, type Consequence } from "../../src/adapters/host/set-off.js";
-import { insist, keysOf, putKeys, untilServing, type Keys } from "../truth/catalogue/etcdctl.js";
-import type { WithEtcdctl } from "../truth/catalogue/place.js";
-import { RemoteRuns, type Launch, type RemoteRun } from "./remote-runs.js";
-import type { Found, Target } from "./run.js";
+import type { Disturbance, LockHolder, StopEffect } from "../../src/adapters/host/host.ts";
+import { setOff, type Consequence } from "../../src/adapters/host/set-off.ts";
+import { insist, keysOf, putKeys, untilServing, type Keys } from "../truth/catalogue/etcdctl.ts";
+import type { WithEtcdctl } from "../truth/catalogue/place.ts";
+import { RemoteRuns, type Launch, type RemoteRun } from "./remote-runs.ts";
+import type { Found, Target } from "./run.ts";
 
 export interface Subject {
   readonly target: Target;

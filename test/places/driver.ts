@@ -1,7 +1,7 @@
 /** A program that holds runs for a test, since only a process in a lab's network reaches its hosts. A line is a call. */
 import { createInterface } from "node:readline";
 import { inspect } from "node:util";
-import { Run, type Target } from "./run.js";
+import { Run, type Target } from "./run.ts";
 
 export type Call =
   | { readonly open: Target }

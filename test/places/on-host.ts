@@ -1,12 +1,12 @@
 /** What the subjects share whose member runs on a host of a lab. */
 import { join } from "node:path";
-import type { StopEffect } from "../../src/adapters/host/host.js";
-import { putFiles } from "../lab/by-layout.js";
-import { seenFromHere } from "../lab/fault-places.js";
-import type { LabHost } from "../lab/host.js";
-import type { Lab } from "../lab/lab.js";
-import { etcdFolder } from "../support/etcd-binaries.js";
-import type { Subject } from "./contract.js";
+import type { StopEffect } from "../../src/adapters/host/host.ts";
+import { putFiles } from "../lab/by-layout.ts";
+import { seenFromHere } from "../lab/fault-places.ts";
+import type { LabHost } from "../lab/host.ts";
+import type { Lab } from "../lab/lab.ts";
+import { etcdFolder } from "../support/etcd-binaries.ts";
+import type { Subject } from "./contract.ts";
 
 export const version = "3.5.30";
 export const data = "/var/lib/etcd";

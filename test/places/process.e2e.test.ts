@@ -4,11 +4,11 @@ import { readFileSync } from "node:fs";
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { afterAll, expect } from "vitest";
-import { LocalOperator, said } from "../cli/quorate.js";
-import { execute } from "../lab/execute.js";
-import { etcdFolder } from "../support/etcd-binaries.js";
-import { freePorts } from "../support/free-ports.js";
-import { placeContract } from "./contract.js";
+import { LocalOperator, said } from "../cli/quorate.ts";
+import { execute } from "../lab/execute.ts";
+import { etcdFolder } from "../support/etcd-binaries.ts";
+import { freePorts } from "../support/free-ports.ts";
+import { placeContract } from "./contract.ts";
 
 const version = "3.6.16";
 const operator = new LocalOperator();

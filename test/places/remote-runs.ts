@@ -3,8 +3,8 @@ import type { ChildProcess } from "node:child_process";
 import { once } from "node:events";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
-import type { Call, Reply } from "./driver.js";
-import type { Run, Target } from "./run.js";
+import type { Call, Reply } from "./driver.ts";
+import type { Run, Target } from "./run.ts";
 
 export type RemoteRun = Pick<Run, keyof Run>;
 

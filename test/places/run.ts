@@ -1,21 +1,21 @@
 /** What one run of quorate does with the place of a cluster's only member. */
-import type { Host, HostAction, LockHolder, Reachable } from "../../src/adapters/host/host.js";
-import type { Connection } from "../../src/cluster-file/connection.js";
-import { loadSpec } from "../../src/cluster-file/load.js";
-import type { HostsRequest } from "../../src/cluster-file/machines.js";
-import type { Place } from "../../src/cluster-file/place.js";
-import type { MemberSpec, Spec } from "../../src/cluster-file/spec.js";
-import { placeOf } from "../../src/cluster-file/target.js";
-import type { WorkloadRequest } from "../../src/cluster-file/workload.js";
-import { startOf } from "../../src/engine/observe/member-start.js";
-import { questionFor } from "../../src/engine/observe/question.js";
-import { killMember, type KillMember } from "../../src/engine/steps/kill-member.js";
-import type { StepContext } from "../../src/engine/steps/step.js";
-import { findOnHosts } from "../../src/jobs/connect/machines/on-hosts.js";
-import { repairSpecOf } from "../../src/jobs/connect/machines/repair-spec.js";
-import { findWorkload } from "../../src/jobs/connect/workload/find-workload.js";
-import { openWorld } from "../../src/world/open.js";
-import type { World } from "../../src/world/world.js";
+import type { Host, HostAction, LockHolder, Reachable } from "../../src/adapters/host/host.ts";
+import type { Connection } from "../../src/cluster-file/connection.ts";
+import { loadSpec } from "../../src/cluster-file/load.ts";
+import type { HostsRequest } from "../../src/cluster-file/machines.ts";
+import type { Place } from "../../src/cluster-file/place.ts";
+import type { MemberSpec, Spec } from "../../src/cluster-file/spec.ts";
+import { placeOf } from "../../src/cluster-file/target.ts";
+import type { WorkloadRequest } from "../../src/cluster-file/workload.ts";
+import { startOf } from "../../src/engine/observe/member-start.ts";
+import { questionFor } from "../../src/engine/observe/question.ts";
+import { killMember, type KillMember } from "../../src/engine/steps/kill-member.ts";
+import type { StepContext } from "../../src/engine/steps/step.ts";
+import { findOnHosts } from "../../src/jobs/connect/machines/on-hosts.ts";
+import { repairSpecOf } from "../../src/jobs/connect/machines/repair-spec.ts";
+import { findWorkload } from "../../src/jobs/connect/workload/find-workload.ts";
+import { openWorld } from "../../src/world/open.ts";
+import type { World } from "../../src/world/world.ts";
 
 export type Target =
   | { readonly file: string }

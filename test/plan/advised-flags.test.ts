@@ -1,16 +1,16 @@
 /** The commands that a plan's problems advise have the flags that named the cluster. */
 import { expect, test } from "vitest";
-import { digestOf } from "../../src/engine/plan/digest.js";
-import { planOf, survey } from "../../src/jobs/run/survey/survey.js";
-import { attempt } from "../fake/attempt.js";
-import { FakeWorld } from "../fake/fake-world.js";
-import { sampleSpec } from "../fake/sample-spec.js";
-import { dataHazards } from "./hazard-cases/data.js";
-import { memberHazards } from "./hazard-cases/members.js";
-import { placeHazards } from "./hazard-cases/places.js";
-import { trustHazards } from "./hazard-cases/trust.js";
-import { upkeepHazards } from "./hazard-cases/upkeep.js";
-import { problemsIn } from "./observed.js";
+import { digestOf } from "../../src/engine/plan/digest.ts";
+import { planOf, survey } from "../../src/jobs/run/survey/survey.ts";
+import { attempt } from "../fake/attempt.ts";
+import { FakeWorld } from "../fake/fake-world.ts";
+import { sampleSpec } from "../fake/sample-spec.ts";
+import { dataHazards } from "./hazard-cases/data.ts";
+import { memberHazards } from "./hazard-cases/members.ts";
+import { placeHazards } from "./hazard-cases/places.ts";
+import { trustHazards } from "./hazard-cases/trust.ts";
+import { upkeepHazards } from "./hazard-cases/upkeep.ts";
+import { problemsIn } from "./observed.ts";
 
 const words = ["-f", "my.yaml"];
 

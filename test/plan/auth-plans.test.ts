@@ -1,9 +1,9 @@
 /** Plans for users and roles in etcd. */
 import { expect, it } from "vitest";
-import type { AuthSpec } from "../../src/cluster-file/auth-spec.js";
-import type { AuthFacts } from "../../src/engine/observe/facts.js";
-import { pageOf } from "./outline.js";
-import { otherwise, type Otherwise } from "./world-of.js";
+import type { AuthSpec } from "../../src/cluster-file/auth-spec.ts";
+import type { AuthFacts } from "../../src/engine/observe/facts.ts";
+import { pageOf } from "./outline.ts";
+import { otherwise, type Otherwise } from "./world-of.ts";
 
 const root = { roles: ["root"], password: undefined };
 const desired: AuthSpec = {

@@ -1,9 +1,9 @@
 /** A member with foreign data cannot join. Only the data is reported, because the rest follows from it. */
 import { expect, it } from "vitest";
-import type { MemberFacts } from "../../src/engine/observe/facts.js";
-import { converge } from "../../src/engine/plan/converge.js";
-import type { Problem } from "../../src/engine/plan/plan.js";
-import { otherwise } from "./world-of.js";
+import type { MemberFacts } from "../../src/engine/observe/facts.ts";
+import { converge } from "../../src/engine/plan/converge.ts";
+import type { Problem } from "../../src/engine/plan/plan.ts";
+import { otherwise } from "./world-of.ts";
 
 const notJoined = { listed: "absent", listedPeerUrl: "" } as const;
 const notMoved = { listedPeerUrl: "https://10.64.3.99:2380" } as const;

@@ -1,14 +1,14 @@
 import { describe, expect, it } from "vitest";
-import { formingText } from "../../src/engine/plan/bootstrap.js";
-import { etcdArguments } from "../../src/engine/plan/etcd-arguments.js";
-import { desiredOf, settledSpec } from "../../src/engine/plan/desired.js";
-import { unsettledMember } from "../../src/engine/plan/goal-version.js";
-import { digestOf } from "../../src/base/files/digest.js";
-import { defaultSettings } from "../../src/engine/plan/etcd-settings.js";
-import { compareVersions } from "../../src/base/versions/versions.js";
-import type { MemberSpec, Spec, TlsSpec } from "../../src/cluster-file/spec.js";
-import { sampleSpec, type SampleSpecOptions } from "../fake/sample-spec.js";
-import { otherwise } from "./world-of.js";
+import { formingText } from "../../src/engine/plan/bootstrap.ts";
+import { etcdArguments } from "../../src/engine/plan/etcd-arguments.ts";
+import { desiredOf, settledSpec } from "../../src/engine/plan/desired.ts";
+import { unsettledMember } from "../../src/engine/plan/goal-version.ts";
+import { digestOf } from "../../src/base/files/digest.ts";
+import { defaultSettings } from "../../src/engine/plan/etcd-settings.ts";
+import { compareVersions } from "../../src/base/versions/versions.ts";
+import type { MemberSpec, Spec, TlsSpec } from "../../src/cluster-file/spec.ts";
+import { sampleSpec, type SampleSpecOptions } from "../fake/sample-spec.ts";
+import { otherwise } from "./world-of.ts";
 
 function firstOf(spec: Spec): MemberSpec {
   const [member] = spec.members;

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
-import { digestOf } from "../../src/engine/plan/digest.js";
-import type { Plan } from "../../src/engine/plan/plan.js";
+import { digestOf } from "../../src/engine/plan/digest.ts";
+import type { Plan } from "../../src/engine/plan/plan.ts";
 
 const digestWith = (title: string): string => digestOf({ stages: [{ title, steps: [] }] } as unknown as Plan);
 

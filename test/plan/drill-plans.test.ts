@@ -1,8 +1,8 @@
 /** The step of a drill, or the reason why there is none. The leader is b unless a case names another. */
 import { expect, it } from "vitest";
-import { converge } from "../../src/engine/plan/converge.js";
-import { problemsIn, type Situation } from "./observed.js";
-import { otherwise } from "./world-of.js";
+import { converge } from "../../src/engine/plan/converge.ts";
+import { problemsIn, type Situation } from "./observed.ts";
+import { otherwise } from "./world-of.ts";
 
 function planned(given: Situation): string {
   const situation = { ...given, request: { goal: "drilled", ...given.request } } as const;

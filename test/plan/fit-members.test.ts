@@ -1,7 +1,7 @@
 /** Which members may become the leader and handle requests. */
 import { expect, it } from "vitest";
-import { isFit } from "../../src/engine/plan/rules/reliable-members.js";
-import { otherwise } from "./world-of.js";
+import { isFit } from "../../src/engine/plan/rules/reliable-members.ts";
+import { otherwise } from "./world-of.ts";
 
 it.each([
   ["accepts a voter that serves", "level (leads); level; level", true],

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import type { ListedMember } from "../../src/adapters/etcd/cluster.js";
-import { matchGone } from "../../src/engine/plan/gone-members.js";
+import type { ListedMember } from "../../src/adapters/etcd/cluster.ts";
+import { matchGone } from "../../src/engine/plan/gone-members.ts";
 
 const entry = (id: string, name: string, host: string): ListedMember => ({
   id,

@@ -1,12 +1,12 @@
 /** The problems that hazard checks find in many situations, on one page for each topic. */
 import { expect, it } from "vitest";
-import { problemLine, problemsIn, type Situation } from "./observed.js";
-import { dataHazards } from "./hazard-cases/data.js";
-import { hostHazards } from "./hazard-cases/hosts.js";
-import { memberHazards } from "./hazard-cases/members.js";
-import { placeHazards } from "./hazard-cases/places.js";
-import { trustHazards } from "./hazard-cases/trust.js";
-import { upkeepHazards } from "./hazard-cases/upkeep.js";
+import { problemLine, problemsIn, type Situation } from "./observed.ts";
+import { dataHazards } from "./hazard-cases/data.ts";
+import { hostHazards } from "./hazard-cases/hosts.ts";
+import { memberHazards } from "./hazard-cases/members.ts";
+import { placeHazards } from "./hazard-cases/places.ts";
+import { trustHazards } from "./hazard-cases/trust.ts";
+import { upkeepHazards } from "./hazard-cases/upkeep.ts";
 
 it.each<[string, Readonly<Record<string, Situation>>]>([
   ["data", dataHazards],

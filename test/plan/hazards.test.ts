@@ -1,16 +1,16 @@
 /** Each hazard has its code, and its severity decides whether anything is planned. */
 import { beforeAll, describe, expect, it } from "vitest";
-import { QuorateError, type ErrorCode } from "../../src/base/errors/errors.js";
-import type { Plan, Problem } from "../../src/engine/plan/plan.js";
-import { refused } from "../../src/engine/plan/plan.js";
-import type { Spec } from "../../src/cluster-file/spec.js";
-import { settledPlan } from "../../src/jobs/run/settled-plan.js";
-import { planOf, survey } from "../../src/jobs/run/survey/survey.js";
-import { attempt } from "../fake/attempt.js";
-import type { FakeMachine } from "../fake/fake-machine.js";
-import { FakeWorld } from "../fake/fake-world.js";
-import { sampleSpec } from "../fake/sample-spec.js";
-import { arrange, formOnce, type Formed } from "../properties/arrange.js";
+import { QuorateError, type ErrorCode } from "../../src/base/errors/errors.ts";
+import type { Plan, Problem } from "../../src/engine/plan/plan.ts";
+import { refused } from "../../src/engine/plan/plan.ts";
+import type { Spec } from "../../src/cluster-file/spec.ts";
+import { settledPlan } from "../../src/jobs/run/settled-plan.ts";
+import { planOf, survey } from "../../src/jobs/run/survey/survey.ts";
+import { attempt } from "../fake/attempt.ts";
+import type { FakeMachine } from "../fake/fake-machine.ts";
+import { FakeWorld } from "../fake/fake-world.ts";
+import { sampleSpec } from "../fake/sample-spec.ts";
+import { arrange, formOnce, type Formed } from "../properties/arrange.ts";
 
 async function planned(world: FakeWorld, spec: Spec = world.spec): Promise<Plan> {
   return planOf(await survey(spec, world.session()));

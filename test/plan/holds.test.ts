@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { holdsBefore, staysHeld } from "../../src/engine/plan/holds.js";
-import type { Plan } from "../../src/engine/plan/plan.js";
+import { holdsBefore, staysHeld } from "../../src/engine/plan/holds.ts";
+import type { Plan } from "../../src/engine/plan/plan.ts";
 
 const stage = (...steps: (readonly [string, string])[]) => ({
   title: "",

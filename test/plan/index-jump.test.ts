@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
-import { wasBroughtIn } from "../../src/data/lineage/compare.js";
-import { positionAfter, positionAt } from "../../src/engine/recovery/index-jump.js";
+import { wasBroughtIn } from "../../src/data/lineage/compare.ts";
+import { positionAfter, positionAt } from "../../src/engine/recovery/index-jump.ts";
 
 const now = Date.UTC(2027, 0, 1);
 

@@ -1,9 +1,9 @@
 /** Hazards of a plan itself: the versions that it installs, and the machines on which it restarts members. */
 import { expect, it } from "vitest";
-import { converge } from "../../src/engine/plan/converge.js";
-import { hazardsOfSteps } from "../../src/engine/plan/hazards/of-steps.js";
-import { noExec, observationOf, problemLine, type Situation } from "./observed.js";
-import { otherwise } from "./world-of.js";
+import { converge } from "../../src/engine/plan/converge.ts";
+import { hazardsOfSteps } from "../../src/engine/plan/hazards/of-steps.ts";
+import { noExec, observationOf, problemLine, type Situation } from "./observed.ts";
+import { otherwise } from "./world-of.ts";
 
 const adopted = { adopted: { unit: "u", config: "c" }, config: "c", unit: "u" } as const;
 const adoptedAsIs = { adopted: adopted.adopted };

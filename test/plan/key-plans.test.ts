@@ -1,8 +1,8 @@
 import { expect, it } from "vitest";
-import { converge } from "../../src/engine/plan/converge.js";
-import { goals } from "../../src/engine/plan/goals/goals.js";
-import { noUpkeep } from "../../src/engine/plan/upkeep.js";
-import { otherwise, type Otherwise } from "./world-of.js";
+import { converge } from "../../src/engine/plan/converge.ts";
+import { goals } from "../../src/engine/plan/goals/goals.ts";
+import { noUpkeep } from "../../src/engine/plan/upkeep.ts";
+import { otherwise, type Otherwise } from "./world-of.ts";
 
 const keys = { source: "a file", prefix: "/a", created: 3, overwritten: 2, deleted: 1, digest: "d" };
 

@@ -1,10 +1,10 @@
 /** Plans that create, stop or destroy a cluster, or clean up the hosts of former members. */
 import { expect, it } from "vitest";
-import type { Facts, MemberFacts } from "../../src/engine/observe/facts.js";
-import { memberNamed, type MemberSpec } from "../../src/cluster-file/spec.js";
-import { sampleSpec } from "../fake/sample-spec.js";
-import { pageOf } from "./outline.js";
-import { otherwise, type Otherwise } from "./world-of.js";
+import type { Facts, MemberFacts } from "../../src/engine/observe/facts.ts";
+import { memberNamed, type MemberSpec } from "../../src/cluster-file/spec.ts";
+import { sampleSpec } from "../fake/sample-spec.ts";
+import { pageOf } from "./outline.ts";
+import { otherwise, type Otherwise } from "./world-of.ts";
 
 const unformed: Partial<Facts> = { formed: "no" };
 const unlisted = { listed: "unknown", listedPeerUrl: "", marker: "no" } as const;

@@ -1,12 +1,12 @@
 /** Plans for a cluster of which one host records sudo's input. */
 import { expect, test } from "vitest";
-import { Secret } from "../../src/adapters/pki/secret.js";
-import type { Spec } from "../../src/cluster-file/spec.js";
-import type { Plan } from "../../src/engine/plan/plan.js";
-import { planOf, survey, type PlanOptions } from "../../src/jobs/run/survey/survey.js";
-import { attempt } from "../fake/attempt.js";
-import { FakeWorld } from "../fake/fake-world.js";
-import { sampleSpec } from "../fake/sample-spec.js";
+import { Secret } from "../../src/adapters/pki/secret.ts";
+import type { Spec } from "../../src/cluster-file/spec.ts";
+import type { Plan } from "../../src/engine/plan/plan.ts";
+import { planOf, survey, type PlanOptions } from "../../src/jobs/run/survey/survey.ts";
+import { attempt } from "../fake/attempt.ts";
+import { FakeWorld } from "../fake/fake-world.ts";
+import { sampleSpec } from "../fake/sample-spec.ts";
 
 async function planWithLog(
   world: FakeWorld,

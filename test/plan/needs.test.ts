@@ -1,18 +1,18 @@
 /** For each goal: its plan is checked for what its steps need, and for nothing else. */
 import { describe, expect, it } from "vitest";
-import type { DiskFact } from "../../src/adapters/host/host.js";
-import { everyone, type Spec } from "../../src/cluster-file/spec.js";
-import { silent } from "../../src/engine/observe/facts.js";
-import type { Observation } from "../../src/engine/observe/observation.js";
-import { trustRoot } from "../../src/engine/observe/question.js";
-import { checkedPlan } from "../../src/engine/plan/checked-plan.js";
-import type { Goal, Plan } from "../../src/engine/plan/plan.js";
-import { noUpkeep } from "../../src/engine/plan/upkeep.js";
-import { withWayBack } from "../../src/jobs/restore/survey-undo.js";
-import { planOf, survey, type Survey } from "../../src/jobs/run/survey/survey.js";
-import { killedIn, restore, restoring, running } from "../fake/restoring.js";
-import { observationOf, type Situation } from "./observed.js";
-import { otherwise } from "./world-of.js";
+import type { DiskFact } from "../../src/adapters/host/host.ts";
+import { everyone, type Spec } from "../../src/cluster-file/spec.ts";
+import { silent } from "../../src/engine/observe/facts.ts";
+import type { Observation } from "../../src/engine/observe/observation.ts";
+import { trustRoot } from "../../src/engine/observe/question.ts";
+import { checkedPlan } from "../../src/engine/plan/checked-plan.ts";
+import type { Goal, Plan } from "../../src/engine/plan/plan.ts";
+import { noUpkeep } from "../../src/engine/plan/upkeep.ts";
+import { withWayBack } from "../../src/jobs/restore/survey-undo.ts";
+import { planOf, survey, type Survey } from "../../src/jobs/run/survey/survey.ts";
+import { killedIn, restore, restoring, running } from "../fake/restoring.ts";
+import { observationOf, type Situation } from "./observed.ts";
+import { otherwise } from "./world-of.ts";
 
 interface Sickness {
   readonly disk?: Partial<DiskFact>;

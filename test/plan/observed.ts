@@ -1,13 +1,13 @@
 /** Observations of healthy hosts with some differences, and the problems that hazard checks find in them. */
-import type { HostObservation, Reachable } from "../../src/adapters/host/host.js";
-import { markerText } from "../../src/engine/observe/member-marker.js";
-import type { Observation } from "../../src/engine/observe/observation.js";
-import { hazards } from "../../src/engine/plan/hazards.js";
-import type { Problem } from "../../src/engine/plan/plan.js";
-import { otherwise, type Otherwise } from "./world-of.js";
-import { converge } from "../../src/engine/plan/converge.js";
-import { unmetNeeds } from "../../src/engine/plan/hazards/needs.js";
-import { foreignListLeft } from "../../src/engine/plan/hazards/trust.js";
+import type { HostObservation, Reachable } from "../../src/adapters/host/host.ts";
+import { markerText } from "../../src/engine/observe/member-marker.ts";
+import type { Observation } from "../../src/engine/observe/observation.ts";
+import { hazards } from "../../src/engine/plan/hazards.ts";
+import type { Problem } from "../../src/engine/plan/plan.ts";
+import { otherwise, type Otherwise } from "./world-of.ts";
+import { converge } from "../../src/engine/plan/converge.ts";
+import { unmetNeeds } from "../../src/engine/plan/hazards/needs.ts";
+import { foreignListLeft } from "../../src/engine/plan/hazards/trust.ts";
 
 const disk = { freeBytes: 2 ** 40, readOnly: false, noExec: false, mount: "/", real: "/" };
 const host = {

@@ -1,15 +1,15 @@
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { judges } from "../../src/engine/conformance/judge.js";
-import { silent, withMember } from "../../src/engine/observe/facts.js";
-import type { GoalKind } from "../../src/engine/plan/goals/goal.js";
-import { goals, type Goal } from "../../src/engine/plan/goals/goals.js";
-import { planLines } from "../../src/render/plan-text.js";
-import { plain } from "../../src/render/style.js";
-import { kinds, type Step } from "../../src/engine/steps/kinds.js";
-import type { StepBase, StepKind } from "../../src/engine/steps/step.js";
-import { attempt } from "../fake/attempt.js";
-import { FakeWorld } from "../fake/fake-world.js";
-import { sampleSpec } from "../fake/sample-spec.js";
+import { judges } from "../../src/engine/conformance/judge.ts";
+import { silent, withMember } from "../../src/engine/observe/facts.ts";
+import type { GoalKind } from "../../src/engine/plan/goals/goal.ts";
+import { goals, type Goal } from "../../src/engine/plan/goals/goals.ts";
+import { planLines } from "../../src/render/plan-text.ts";
+import { plain } from "../../src/render/style.ts";
+import { kinds, type Step } from "../../src/engine/steps/kinds.ts";
+import type { StepBase, StepKind } from "../../src/engine/steps/step.ts";
+import { attempt } from "../fake/attempt.ts";
+import { FakeWorld } from "../fake/fake-world.ts";
+import { sampleSpec } from "../fake/sample-spec.ts";
 
 /** The product has neither this kind of step nor this goal: each is added with one entry in a table. */
 interface RestMember extends StepBase {

@@ -1,12 +1,12 @@
 /** When a plan may install certificates on hosts that have another CA than the records. */
 import { expect, test } from "vitest";
-import type { CertificateCheck } from "../../src/adapters/pki/authority.js";
-import type { TlsSpec } from "../../src/cluster-file/spec.js";
-import { converge } from "../../src/engine/plan/converge.js";
-import { otherCaHazards } from "../../src/engine/plan/hazards/other-ca.js";
-import { sampleSpec } from "../fake/sample-spec.js";
-import { observationOf, type Situation } from "./observed.js";
-import { otherwise } from "./world-of.js";
+import type { CertificateCheck } from "../../src/adapters/pki/authority.ts";
+import type { TlsSpec } from "../../src/cluster-file/spec.ts";
+import { converge } from "../../src/engine/plan/converge.ts";
+import { otherCaHazards } from "../../src/engine/plan/hazards/other-ca.ts";
+import { sampleSpec } from "../fake/sample-spec.ts";
+import { observationOf, type Situation } from "./observed.ts";
+import { otherwise } from "./world-of.ts";
 
 const own: CertificateCheck = { state: "ok", reasons: [], foreignCa: false, trustedCas: ["ours"], notAfter: undefined };
 const other: CertificateCheck = { ...own, state: "wrong", foreignCa: true, trustedCas: ["theirs"] };

@@ -1,8 +1,8 @@
 /** A plan on a few lines: the steps of each stage, and the problems. */
-import { converge } from "../../src/engine/plan/converge.js";
-import type { PlanRequest } from "../../src/engine/plan/request.js";
-import type { Facts } from "../../src/engine/observe/facts.js";
-import { kindOf, type Step } from "../../src/engine/steps/kinds.js";
+import { converge } from "../../src/engine/plan/converge.ts";
+import type { PlanRequest } from "../../src/engine/plan/request.ts";
+import type { Facts } from "../../src/engine/observe/facts.ts";
+import { kindOf, type Step } from "../../src/engine/steps/kinds.ts";
 
 function planOutline(request: PlanRequest, now: Facts): string[] {
   const { stages, problems } = converge(request, now, []);

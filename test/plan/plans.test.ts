@@ -1,9 +1,9 @@
 /** Plans for clusters in the fake world, several situations on one page. */
 import { beforeAll, describe, expect, it } from "vitest";
-import { planOf, survey, type PlanOptions } from "../../src/jobs/run/survey/survey.js";
-import { sampleSpec } from "../fake/sample-spec.js";
-import { planLines } from "../fake/transcript.js";
-import { arrange, formOnce, type Formed, type State } from "../properties/arrange.js";
+import { planOf, survey, type PlanOptions } from "../../src/jobs/run/survey/survey.ts";
+import { sampleSpec } from "../fake/sample-spec.ts";
+import { planLines } from "../fake/transcript.ts";
+import { arrange, formOnce, type Formed, type State } from "../properties/arrange.ts";
 
 let three: Formed;
 let five: Formed;

@@ -1,21 +1,21 @@
 /** Plans of a recovery from a, and what refuses them. */
 import { expect, it } from "vitest";
-import { QuorateError } from "../../src/base/errors/errors.js";
-import { memberNamed } from "../../src/cluster-file/spec.js";
-import { silent } from "../../src/engine/observe/facts.js";
-import type { EndpointObservation } from "../../src/engine/observe/observation.js";
-import type { RecoveryRecord } from "../../src/engine/observe/recovery-record.js";
-import { checkedPlan } from "../../src/engine/plan/checked-plan.js";
-import { converge } from "../../src/engine/plan/converge.js";
-import { withDenials } from "../../src/engine/plan/hazards/recovery.js";
-import { behindFence, startCheck } from "../../src/engine/plan/restoration.js";
-import { keptOnDisk } from "../../src/engine/plan/rules/move-foreign-data.js";
-import { removeCorruptMember } from "../../src/engine/plan/rules/rebuild.js";
-import { noUpkeep } from "../../src/engine/plan/upkeep.js";
-import type { Choice, Diagnosis } from "../../src/engine/recovery/diagnosis.js";
-import { observationOf, problemsIn, type Situation } from "./observed.js";
-import { pageOf } from "./outline.js";
-import { killedAfter, otherwise } from "./world-of.js";
+import { QuorateError } from "../../src/base/errors/errors.ts";
+import { memberNamed } from "../../src/cluster-file/spec.ts";
+import { silent } from "../../src/engine/observe/facts.ts";
+import type { EndpointObservation } from "../../src/engine/observe/observation.ts";
+import type { RecoveryRecord } from "../../src/engine/observe/recovery-record.ts";
+import { checkedPlan } from "../../src/engine/plan/checked-plan.ts";
+import { converge } from "../../src/engine/plan/converge.ts";
+import { withDenials } from "../../src/engine/plan/hazards/recovery.ts";
+import { behindFence, startCheck } from "../../src/engine/plan/restoration.ts";
+import { keptOnDisk } from "../../src/engine/plan/rules/move-foreign-data.ts";
+import { removeCorruptMember } from "../../src/engine/plan/rules/rebuild.ts";
+import { noUpkeep } from "../../src/engine/plan/upkeep.ts";
+import type { Choice, Diagnosis } from "../../src/engine/recovery/diagnosis.ts";
+import { observationOf, problemsIn, type Situation } from "./observed.ts";
+import { pageOf } from "./outline.ts";
+import { killedAfter, otherwise } from "./world-of.ts";
 
 /** As an earlier release has recorded it. */
 const fenced: RecoveryRecord = {

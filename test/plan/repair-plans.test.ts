@@ -1,9 +1,9 @@
 /** Plans for hosts and members in a state that quorate does not leave behind. */
 import { expect, it } from "vitest";
-import type { MemberFacts } from "../../src/engine/observe/facts.js";
-import { converge } from "../../src/engine/plan/converge.js";
-import { pageOf } from "./outline.js";
-import { otherwise, worldOf, type Otherwise } from "./world-of.js";
+import type { MemberFacts } from "../../src/engine/observe/facts.ts";
+import { converge } from "../../src/engine/plan/converge.ts";
+import { pageOf } from "./outline.ts";
+import { otherwise, worldOf, type Otherwise } from "./world-of.ts";
 
 const { a, c } = otherwise({}).facts.members as Readonly<Record<"a" | "c", MemberFacts>>;
 /** It runs with a unit and binaries that quorate did not install. */

@@ -1,12 +1,12 @@
 /** Another program, such as a package manager, replaced etcd's binaries, and members were restarted with them. */
 import { beforeAll, describe, expect, it } from "vitest";
-import { markerText } from "../../src/engine/observe/member-marker.js";
-import type { Observation } from "../../src/engine/observe/observation.js";
-import type { Plan } from "../../src/engine/plan/plan.js";
-import { planOf, survey, type PlanOptions, type Survey } from "../../src/jobs/run/survey/survey.js";
-import { attempt } from "../fake/attempt.js";
-import { FakeWorld } from "../fake/fake-world.js";
-import { sampleSpec } from "../fake/sample-spec.js";
+import { markerText } from "../../src/engine/observe/member-marker.ts";
+import type { Observation } from "../../src/engine/observe/observation.ts";
+import type { Plan } from "../../src/engine/plan/plan.ts";
+import { planOf, survey, type PlanOptions, type Survey } from "../../src/jobs/run/survey/survey.ts";
+import { attempt } from "../fake/attempt.ts";
+import { FakeWorld } from "../fake/fake-world.ts";
+import { sampleSpec } from "../fake/sample-spec.ts";
 
 let surveyed: Survey;
 beforeAll(async () => {

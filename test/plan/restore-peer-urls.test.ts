@@ -1,13 +1,13 @@
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { writeBoltFile } from "../../src/adapters/etcd/database/bolt-writer.js";
-import { QuorateError } from "../../src/base/errors/errors.js";
-import { inWorkFolder } from "../../src/base/files/work-folder.js";
-import { restoreLines } from "../../src/render/restore-text.js";
-import { survey } from "../../src/jobs/run/survey/survey.js";
-import { prepareRestore } from "../../src/jobs/restore/prepare-restore.js";
-import type { FetchedSnapshot } from "../../src/jobs/restore/restore-source.js";
-import { running } from "../fake/restoring.js";
+import { writeBoltFile } from "../../src/adapters/etcd/database/bolt-writer.ts";
+import { QuorateError } from "../../src/base/errors/errors.ts";
+import { inWorkFolder } from "../../src/base/files/work-folder.ts";
+import { restoreLines } from "../../src/render/restore-text.ts";
+import { survey } from "../../src/jobs/run/survey/survey.ts";
+import { prepareRestore } from "../../src/jobs/restore/prepare-restore.ts";
+import type { FetchedSnapshot } from "../../src/jobs/restore/restore-source.ts";
+import { running } from "../fake/restoring.ts";
 
 const peersRow = (readMembers: NonNullable<FetchedSnapshot["readMembers"]>): Promise<string | undefined> =>
   inWorkFolder(async (folder) => {

@@ -1,16 +1,16 @@
 /** Plans of restores, from surveys of the fake world that are changed in one respect each. */
 import { beforeAll, expect, it } from "vitest";
-import { everyone } from "../../src/cluster-file/spec.js";
-import { QuorateError } from "../../src/base/errors/errors.js";
-import type { HostObservation, Reachable } from "../../src/adapters/host/host.js";
-import { reachableHost } from "../../src/engine/observe/observation.js";
-import type { RestoreRecord } from "../../src/engine/observe/restore-record.js";
-import { restoreFolders } from "../../src/engine/observe/restore-folders.js";
-import type { Restoration } from "../../src/engine/plan/restoration.js";
-import { kindOf, type Step } from "../../src/engine/steps/kinds.js";
-import { planOf, survey, type PlanOptions, type Survey } from "../../src/jobs/run/survey/survey.js";
-import { CountingWorld, killedIn, restore, restoring, running } from "../fake/restoring.js";
-import { sampleSpec } from "../fake/sample-spec.js";
+import { everyone } from "../../src/cluster-file/spec.ts";
+import { QuorateError } from "../../src/base/errors/errors.ts";
+import type { HostObservation, Reachable } from "../../src/adapters/host/host.ts";
+import { reachableHost } from "../../src/engine/observe/observation.ts";
+import type { RestoreRecord } from "../../src/engine/observe/restore-record.ts";
+import { restoreFolders } from "../../src/engine/observe/restore-folders.ts";
+import type { Restoration } from "../../src/engine/plan/restoration.ts";
+import { kindOf, type Step } from "../../src/engine/steps/kinds.ts";
+import { planOf, survey, type PlanOptions, type Survey } from "../../src/jobs/run/survey/survey.ts";
+import { CountingWorld, killedIn, restore, restoring, running } from "../fake/restoring.ts";
+import { sampleSpec } from "../fake/sample-spec.ts";
 
 const stages = [
   "stop the old",

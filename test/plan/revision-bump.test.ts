@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { revisionAfter } from "../../src/engine/plan/revision-bump.js";
+import { revisionAfter } from "../../src/engine/plan/revision-bump.ts";
 
 it("the revision is above what the cluster can have written since any known revision", () => {
   const backup = { revision: 7n, at: 0 };

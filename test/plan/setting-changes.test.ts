@@ -1,14 +1,14 @@
 /** A plan names each changed setting with its old and new value. */
 import { describe, expect, it } from "vitest";
-import type { MemberSpec, Spec } from "../../src/cluster-file/spec.js";
-import type { Plan } from "../../src/engine/plan/plan.js";
-import { planLines } from "../../src/render/plan-text.js";
-import { plain } from "../../src/render/style.js";
-import { planOf, survey } from "../../src/jobs/run/survey/survey.js";
-import { FakeWorld } from "../fake/fake-world.js";
-import { sampleSpec } from "../fake/sample-spec.js";
-import { removeDropIn, replaceCommand, restartByHand } from "../fake/with-drop-in.js";
-import { arrange, formOnce } from "../properties/arrange.js";
+import type { MemberSpec, Spec } from "../../src/cluster-file/spec.ts";
+import type { Plan } from "../../src/engine/plan/plan.ts";
+import { planLines } from "../../src/render/plan-text.ts";
+import { plain } from "../../src/render/style.ts";
+import { planOf, survey } from "../../src/jobs/run/survey/survey.ts";
+import { FakeWorld } from "../fake/fake-world.ts";
+import { sampleSpec } from "../fake/sample-spec.ts";
+import { removeDropIn, replaceCommand, restartByHand } from "../fake/with-drop-in.ts";
+import { arrange, formOnce } from "../properties/arrange.ts";
 
 const running = async (spec: Spec): Promise<FakeWorld> =>
   arrange(await formOnce(spec), ["running", "running", "running"], true);

@@ -1,10 +1,10 @@
 /** A unit that is caught while it starts says nothing about who has started its etcd. */
 import { expect, test } from "vitest";
-import { planOf, survey } from "../../src/jobs/run/survey/survey.js";
-import { reachableHost } from "../../src/engine/observe/observation.js";
-import { attempt } from "../fake/attempt.js";
-import { FakeWorld } from "../fake/fake-world.js";
-import { sampleSpec } from "../fake/sample-spec.js";
+import { planOf, survey } from "../../src/jobs/run/survey/survey.ts";
+import { reachableHost } from "../../src/engine/observe/observation.ts";
+import { attempt } from "../fake/attempt.ts";
+import { FakeWorld } from "../fake/fake-world.ts";
+import { sampleSpec } from "../fake/sample-spec.ts";
 
 test.each([
   ["is foreign with an etcd that lacks quorate's variable", "/usr/bin/etcd", true],

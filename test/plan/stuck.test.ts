@@ -1,10 +1,10 @@
 /** A member in a crash loop counts as running, because its supervisor restarts it, but plans must still report it. */
 import { beforeAll, describe, expect, it } from "vitest";
-import { isTransient, type Plan } from "../../src/engine/plan/plan.js";
-import type { Spec } from "../../src/cluster-file/spec.js";
-import { planOf, survey, type Survey } from "../../src/jobs/run/survey/survey.js";
-import { sampleSpec } from "../fake/sample-spec.js";
-import { arrange, formOnce, type Formed } from "../properties/arrange.js";
+import { isTransient, type Plan } from "../../src/engine/plan/plan.ts";
+import type { Spec } from "../../src/cluster-file/spec.ts";
+import { planOf, survey, type Survey } from "../../src/jobs/run/survey/survey.ts";
+import { sampleSpec } from "../fake/sample-spec.ts";
+import { arrange, formOnce, type Formed } from "../properties/arrange.ts";
 
 let formed: Formed;
 beforeAll(async () => {

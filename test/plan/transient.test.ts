@@ -1,10 +1,10 @@
 /** Whether a plan's problems may disappear within seconds, so that quorate plans again. */
 import { expect, it } from "vitest";
-import { converge } from "../../src/engine/plan/converge.js";
-import { transferLeadership } from "../../src/engine/plan/rules/reliable-members.js";
-import { isEmpty, isTransient, type Plan, type Problem } from "../../src/engine/plan/plan.js";
-import { noUpkeep, withUpkeep } from "../../src/engine/plan/upkeep.js";
-import { otherwise } from "./world-of.js";
+import { converge } from "../../src/engine/plan/converge.ts";
+import { transferLeadership } from "../../src/engine/plan/rules/reliable-members.ts";
+import { isEmpty, isTransient, type Plan, type Problem } from "../../src/engine/plan/plan.ts";
+import { noUpkeep, withUpkeep } from "../../src/engine/plan/upkeep.ts";
+import { otherwise } from "./world-of.ts";
 
 const { request, facts } = otherwise({ members: "hung; level (leads); stopped" });
 const stage = { title: "", steps: [], quorum: "" };

@@ -1,14 +1,14 @@
 /** Plans for certificates: another CA, CRLs, renewal, and TLS for a plaintext cluster. */
 import { expect, it } from "vitest";
-import type { TrustAnchors } from "../../src/adapters/pki/authority.js";
-import type { Facts } from "../../src/engine/observe/facts.js";
-import { converge } from "../../src/engine/plan/converge.js";
-import { desiredOf } from "../../src/engine/plan/desired.js";
-import { digestOf } from "../../src/base/files/digest.js";
-import type { PlanRequest } from "../../src/engine/plan/request.js";
-import { sampleSpec } from "../fake/sample-spec.js";
-import { pageOf } from "./outline.js";
-import { killedAfter, otherwise, type Otherwise } from "./world-of.js";
+import type { TrustAnchors } from "../../src/adapters/pki/authority.ts";
+import type { Facts } from "../../src/engine/observe/facts.ts";
+import { converge } from "../../src/engine/plan/converge.ts";
+import { desiredOf } from "../../src/engine/plan/desired.ts";
+import { digestOf } from "../../src/base/files/digest.ts";
+import type { PlanRequest } from "../../src/engine/plan/request.ts";
+import { sampleSpec } from "../fake/sample-spec.ts";
+import { pageOf } from "./outline.ts";
+import { killedAfter, otherwise, type Otherwise } from "./world-of.ts";
 
 const { tls } = sampleSpec();
 if (tls === undefined) throw new Error("the sample has TLS");

@@ -1,12 +1,12 @@
 /** Members that run but are unhealthy are reported, unless the plan restarts them. */
 import { expect, it } from "vitest";
-import type { EndpointObservation } from "../../src/engine/observe/observation.js";
-import { converge } from "../../src/engine/plan/converge.js";
-import { crashLoopingMembers } from "../../src/engine/plan/crash-looping.js";
-import { disconnectedMembers } from "../../src/engine/plan/disconnected.js";
-import type { Problem } from "../../src/engine/plan/plan.js";
-import { observationOf, problemLine, type Situation } from "./observed.js";
-import { otherwise } from "./world-of.js";
+import type { EndpointObservation } from "../../src/engine/observe/observation.ts";
+import { converge } from "../../src/engine/plan/converge.ts";
+import { crashLoopingMembers } from "../../src/engine/plan/crash-looping.ts";
+import { disconnectedMembers } from "../../src/engine/plan/disconnected.ts";
+import type { Problem } from "../../src/engine/plan/plan.ts";
+import { observationOf, problemLine, type Situation } from "./observed.ts";
+import { otherwise } from "./world-of.ts";
 
 const refusal: Problem = { code: "E_MEMBERSHIP", member: undefined, message: "", severity: "refuse" };
 const warning: Problem = { ...refusal, severity: "warn" };

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import type { HazardContext } from "../../src/engine/plan/hazards.js";
-import { unknownVersionHazards } from "../../src/engine/plan/hazards/unknown-version.js";
-import type { Plan } from "../../src/engine/plan/plan.js";
+import type { HazardContext } from "../../src/engine/plan/hazards.ts";
+import { unknownVersionHazards } from "../../src/engine/plan/hazards/unknown-version.ts";
+import type { Plan } from "../../src/engine/plan/plan.ts";
 
 const problemsOf = (goal: string, version: string) =>
   unknownVersionHazards(

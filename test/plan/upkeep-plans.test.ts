@@ -1,12 +1,12 @@
 /** Plans that maintain the database: compaction, defragmentation, alarms, restarts, and rebuilding a member. */
 import { expect, it } from "vitest";
-import { noUpkeep, type Upkeep } from "../../src/engine/plan/upkeep.js";
-import { converge } from "../../src/engine/plan/converge.js";
-import type { Goal } from "../../src/engine/plan/plan.js";
-import type { MemberSpec } from "../../src/cluster-file/spec.js";
-import { sampleSpec } from "../fake/sample-spec.js";
-import { pageOf } from "./outline.js";
-import { otherwise, type Otherwise } from "./world-of.js";
+import { noUpkeep, type Upkeep } from "../../src/engine/plan/upkeep.ts";
+import { converge } from "../../src/engine/plan/converge.ts";
+import type { Goal } from "../../src/engine/plan/plan.ts";
+import type { MemberSpec } from "../../src/cluster-file/spec.ts";
+import { sampleSpec } from "../fake/sample-spec.ts";
+import { pageOf } from "./outline.ts";
+import { otherwise, type Otherwise } from "./world-of.ts";
 
 type Case = readonly [string, Partial<Upkeep>, Otherwise?];
 

@@ -1,12 +1,12 @@
 /** Facts and the plan's input for a situation that is described in text. */
-import type { Facts, MemberFacts } from "../../src/engine/observe/facts.js";
-import { withMember } from "../../src/engine/observe/facts.js";
-import { converge } from "../../src/engine/plan/converge.js";
-import type { PlanRequest } from "../../src/engine/plan/request.js";
-import { effectOf } from "../../src/engine/steps/kinds.js";
-import { changes, cut } from "../proof/changes.js";
-import { oneWorld, type World } from "../proof/worlds.js";
-import type { State } from "../proof/alphabet.js";
+import type { Facts, MemberFacts } from "../../src/engine/observe/facts.ts";
+import { withMember } from "../../src/engine/observe/facts.ts";
+import { converge } from "../../src/engine/plan/converge.ts";
+import type { PlanRequest } from "../../src/engine/plan/request.ts";
+import { effectOf } from "../../src/engine/steps/kinds.ts";
+import { changes, cut } from "../proof/changes.ts";
+import { oneWorld, type World } from "../proof/worlds.ts";
+import type { State } from "../proof/alphabet.ts";
 
 /** @param members the state of each, as "level; hung; stopped (leads)" */
 export function worldOf(name: string, members: string): World {

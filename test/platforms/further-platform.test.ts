@@ -1,20 +1,20 @@
 /** A further platform is one value, and one line in the list. */
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { byHand, command } from "../../src/base/errors/advice.js";
-import { QuorateError } from "../../src/base/errors/errors.js";
-import { connectionTo } from "../../src/cluster-file/connection-to.js";
-import type { Spec } from "../../src/cluster-file/spec.js";
-import { advise } from "../../src/engine/diagnosis/advice/advise.js";
-import { diagnose } from "../../src/engine/diagnosis/diagnose.js";
-import type { ClusterEvidence } from "../../src/engine/diagnosis/evidence/cluster-evidence.js";
-import { siteOf } from "../../src/engine/diagnosis/site-of.js";
-import { goalFor } from "../../src/engine/plan/goals/goals.js";
-import type { HazardContext } from "../../src/engine/plan/hazards.js";
-import { everyPlatform } from "../../src/platforms/every-platform.js";
-import { withAdviceFor } from "../../src/platforms/of-cluster.js";
-import type { Platform } from "../../src/platforms/platform.js";
-import { withFlags } from "../advise/healthy-cluster.js";
-import { finds, healthy } from "../doctor/sample-evidence.js";
+import { byHand, command } from "../../src/base/errors/advice.ts";
+import { QuorateError } from "../../src/base/errors/errors.ts";
+import { connectionTo } from "../../src/cluster-file/connection-to.ts";
+import type { Spec } from "../../src/cluster-file/spec.ts";
+import { advise } from "../../src/engine/diagnosis/advice/advise.ts";
+import { diagnose } from "../../src/engine/diagnosis/diagnose.ts";
+import type { ClusterEvidence } from "../../src/engine/diagnosis/evidence/cluster-evidence.ts";
+import { siteOf } from "../../src/engine/diagnosis/site-of.ts";
+import { goalFor } from "../../src/engine/plan/goals/goals.ts";
+import type { HazardContext } from "../../src/engine/plan/hazards.ts";
+import { everyPlatform } from "../../src/platforms/every-platform.ts";
+import { withAdviceFor } from "../../src/platforms/of-cluster.ts";
+import type { Platform } from "../../src/platforms/platform.ts";
+import { withFlags } from "../advise/healthy-cluster.ts";
+import { finds, healthy } from "../doctor/sample-evidence.ts";
 
 const snap: Platform = {
   id: "snap",

@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
-import { quorate } from "../cli/memory-terminal.js";
+import { quorate } from "../cli/memory-terminal.ts";
 
 const cwd = mkdtempSync(join(tmpdir(), "quorate-platforms-"));
 afterAll(() => rmSync(cwd, { recursive: true }));

@@ -1,12 +1,12 @@
 /** How each platform is recognized, and its steps. */
 import { describe, expect, test } from "vitest";
-import { byHand, onlyIf, otherwise } from "../../src/base/errors/advice.js";
-import { openingOf } from "../../src/base/errors/instructions.js";
-import type { Remedy } from "../../src/base/errors/remedy.js";
-import { everyPlatform, platformAt } from "../../src/platforms/every-platform.js";
-import { instructionsFor } from "../../src/platforms/instructions.js";
-import type { Site, SiteMember } from "../../src/platforms/site.js";
-import { remediesFor, sites, siteWith } from "./sites.js";
+import { byHand, onlyIf, otherwise } from "../../src/base/errors/advice.ts";
+import { openingOf } from "../../src/base/errors/instructions.ts";
+import type { Remedy } from "../../src/base/errors/remedy.ts";
+import { everyPlatform, platformAt } from "../../src/platforms/every-platform.ts";
+import { instructionsFor } from "../../src/platforms/instructions.ts";
+import type { Site, SiteMember } from "../../src/platforms/site.ts";
+import { remediesFor, sites, siteWith } from "./sites.ts";
 
 const every: [string, Site][] = Object.entries(sites);
 

@@ -1,12 +1,12 @@
 /** The steps for k3s and RKE2, as far as their manuals and sources tell what must be in them. */
 import { expect, test } from "vitest";
-import type { Remedy } from "../../src/base/errors/remedy.js";
-import { diagnose } from "../../src/engine/diagnosis/diagnose.js";
-import { accessToFiles } from "../../src/engine/diagnosis/evidence/access.js";
-import type { FilesEvidence } from "../../src/engine/diagnosis/evidence/data-evidence.js";
-import { instructionsFor } from "../../src/platforms/instructions.js";
-import type { Site } from "../../src/platforms/site.js";
-import { remediesFor, sites } from "./sites.js";
+import type { Remedy } from "../../src/base/errors/remedy.ts";
+import { diagnose } from "../../src/engine/diagnosis/diagnose.ts";
+import { accessToFiles } from "../../src/engine/diagnosis/evidence/access.ts";
+import type { FilesEvidence } from "../../src/engine/diagnosis/evidence/data-evidence.ts";
+import { instructionsFor } from "../../src/platforms/instructions.ts";
+import type { Site } from "../../src/platforms/site.ts";
+import { remediesFor, sites } from "./sites.ts";
 
 const member = "c-0a1b2c3d";
 const linesOf = (remedy: Remedy, site: Site): string[] =>

@@ -1,6 +1,6 @@
 /** A cluster of three on each platform, as the log of its last member and the member list show it. */
-import type { Remedy } from "../../src/base/errors/remedy.js";
-import type { Site, SiteMember } from "../../src/platforms/site.js";
+import type { Remedy } from "../../src/base/errors/remedy.ts";
+import type { Site, SiteMember } from "../../src/platforms/site.ts";
 
 /** @param last what is known only of the last member */
 export function siteWith(names: readonly string[], urlOf: (name: string) => string, last: Partial<SiteMember>): Site {

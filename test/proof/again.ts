@@ -1,10 +1,10 @@
 /** The facts after a run was interrupted in a stage, or after one more member was lost during a plan. */
-import type { Facts, MemberFacts } from "../../src/engine/observe/facts.js";
-import type { Plan } from "../../src/engine/plan/plan.js";
-import { effectOf } from "../../src/engine/steps/kinds.js";
-import { unknownHost } from "../../src/engine/observe/host-facts.js";
-import { hasQuorum } from "./live.js";
-import { liveOf } from "./worlds.js";
+import type { Facts, MemberFacts } from "../../src/engine/observe/facts.ts";
+import type { Plan } from "../../src/engine/plan/plan.ts";
+import { effectOf } from "../../src/engine/steps/kinds.ts";
+import { unknownHost } from "../../src/engine/observe/host-facts.ts";
+import { hasQuorum } from "./live.ts";
+import { liveOf } from "./worlds.ts";
 
 export interface Interruption {
   readonly what: string;

@@ -1,9 +1,9 @@
 /** The facts of a member in every state. */
-import { unknownHost } from "../../src/engine/observe/host-facts.js";
-import { digestOf } from "../../src/base/files/digest.js";
-import { desiredOf } from "../../src/engine/plan/desired.js";
-import type { MemberFacts } from "../../src/engine/observe/facts.js";
-import type { MemberSpec, Spec } from "../../src/cluster-file/spec.js";
+import { unknownHost } from "../../src/engine/observe/host-facts.ts";
+import { digestOf } from "../../src/base/files/digest.ts";
+import { desiredOf } from "../../src/engine/plan/desired.ts";
+import type { MemberFacts } from "../../src/engine/observe/facts.ts";
+import type { MemberSpec, Spec } from "../../src/cluster-file/spec.ts";
 
 /** From each version to the next is one hop. */
 export const line = ["3.4.37", "3.5.30", "3.6.14", "3.7.1"] as const;

@@ -1,6 +1,6 @@
 /** Every change of the cluster file. */
-import type { MemberSpec, Spec } from "../../src/cluster-file/spec.js";
-import { sampleSpec } from "../fake/sample-spec.js";
+import type { MemberSpec, Spec } from "../../src/cluster-file/spec.ts";
+import { sampleSpec } from "../fake/sample-spec.ts";
 
 export interface Change {
   readonly name: string;

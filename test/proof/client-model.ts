@@ -1,8 +1,8 @@
 /** Follows the listed clients through a plan, beside the model of etcd. It shares no code with their rules and effects. */
-import type { Facts } from "../../src/engine/observe/facts.js";
-import type { PlanRequest } from "../../src/engine/plan/request.js";
-import type { Step } from "../../src/engine/steps/kinds.js";
-import type { Members } from "./etcd-model.js";
+import type { Facts } from "../../src/engine/observe/facts.ts";
+import type { PlanRequest } from "../../src/engine/plan/request.ts";
+import type { Step } from "../../src/engine/steps/kinds.ts";
+import type { Members } from "./etcd-model.ts";
 
 interface ModelClient {
   /** The endpoints of its process. */

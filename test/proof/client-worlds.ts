@@ -1,17 +1,17 @@
 /** A world of the proof with listed clients, in each of their layouts. */
-import { memberSide } from "../../src/base/tls/side.js";
-import { digestOf } from "../../src/base/files/digest.js";
-import { settingsFileText } from "../../src/cluster-file/clients/every-kind.js";
-import type { ListedClient } from "../../src/cluster-file/clients/listed-client.js";
-import { everyone, type MemberSpec, type Spec } from "../../src/cluster-file/spec.js";
-import type { ClientFacts } from "../../src/engine/observe/clients/client-facts.js";
-import type { Facts } from "../../src/engine/observe/facts.js";
-import type { ClientPort } from "../../src/engine/plan/clients/access.js";
-import type { ClientScene } from "../../src/engine/plan/clients/scene.js";
-import { withClients } from "../fake/clients/clients-world.js";
-import { cut } from "./changes.js";
-import { contextOf } from "./outcome.js";
-import type { World } from "./worlds.js";
+import { memberSide } from "../../src/base/tls/side.ts";
+import { digestOf } from "../../src/base/files/digest.ts";
+import { settingsFileText } from "../../src/cluster-file/clients/every-kind.ts";
+import type { ListedClient } from "../../src/cluster-file/clients/listed-client.ts";
+import { everyone, type MemberSpec, type Spec } from "../../src/cluster-file/spec.ts";
+import type { ClientFacts } from "../../src/engine/observe/clients/client-facts.ts";
+import type { Facts } from "../../src/engine/observe/facts.ts";
+import type { ClientPort } from "../../src/engine/plan/clients/access.ts";
+import type { ClientScene } from "../../src/engine/plan/clients/scene.ts";
+import { withClients } from "../fake/clients/clients-world.ts";
+import { cut } from "./changes.ts";
+import { contextOf } from "./outcome.ts";
+import type { World } from "./worlds.ts";
 
 /** `dials` and `requires` mean the last member of the old file, which is the one that leaves or moves. */
 interface Sketch {

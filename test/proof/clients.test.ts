@@ -1,13 +1,13 @@
 /** A sample of the proof with listed clients. The whole of it is `npm run proof -- --clients`. */
 import { expect, it } from "vitest";
-import { converge } from "../../src/engine/plan/converge.js";
-import { explores, seed } from "../support/matrix.js";
-import { changes } from "./changes.js";
-import { withEveryLayout } from "./client-worlds.js";
-import { newTally, prove, proveAgain, type Planner } from "./proof.js";
-import { all } from "./sample.js";
-import { formatTally } from "./say.js";
-import { oneWorld } from "./worlds.js";
+import { converge } from "../../src/engine/plan/converge.ts";
+import { explores, seed } from "../support/matrix.ts";
+import { changes } from "./changes.ts";
+import { withEveryLayout } from "./client-worlds.ts";
+import { newTally, prove, proveAgain, type Planner } from "./proof.ts";
+import { all } from "./sample.ts";
+import { formatTally } from "./say.ts";
+import { oneWorld } from "./worlds.ts";
 
 const timeout = 600_000;
 

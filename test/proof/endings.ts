@@ -1,9 +1,9 @@
 /**
  * Checks plans that stop or remove a cluster: they cover every reachable host, and remove no data of a running process.
  */
-import { converge } from "../../src/engine/plan/converge.js";
-import type { Facts, MemberFacts } from "../../src/engine/observe/facts.js";
-import type { World } from "./worlds.js";
+import { converge } from "../../src/engine/plan/converge.ts";
+import type { Facts, MemberFacts } from "../../src/engine/observe/facts.ts";
+import type { World } from "./worlds.ts";
 
 export const endings = ["stopped", "absent"] as const;
 

@@ -2,11 +2,11 @@
  * A small model of what steps do to real etcd members. It shares no code with the effects of steps, which describe the
  * expected result. The model describes what can happen.
  */
-import type { Facts, MemberFacts } from "../../src/engine/observe/facts.js";
-import { desiredOf } from "../../src/engine/plan/desired.js";
-import type { Spec } from "../../src/cluster-file/spec.js";
-import type { Step } from "../../src/engine/steps/kinds.js";
-import { hasQuorum } from "./live.js";
+import type { Facts, MemberFacts } from "../../src/engine/observe/facts.ts";
+import { desiredOf } from "../../src/engine/plan/desired.ts";
+import type { Spec } from "../../src/cluster-file/spec.ts";
+import type { Step } from "../../src/engine/steps/kinds.ts";
+import { hasQuorum } from "./live.ts";
 
 export interface ModelMember {
   readonly role: "voter" | "learner" | "none";

@@ -1,15 +1,15 @@
 /** Worlds in which the proof has found errors of the planner. */
 import { describe, expect, it } from "vitest";
-import { converge } from "../../src/engine/plan/converge.js";
-import type { Plan } from "../../src/engine/plan/plan.js";
-import { worldOf } from "../plan/world-of.js";
-import type { State } from "./alphabet.js";
-import { changes } from "./changes.js";
-import { judges } from "./outcome.js";
-import type { UpkeepGoal } from "./promises.js";
-import { newTally, prove, proveAgain } from "./proof.js";
-import { carefulPlanner, casesOf } from "./upkeep.js";
-import { oneWorld, type World } from "./worlds.js";
+import { converge } from "../../src/engine/plan/converge.ts";
+import type { Plan } from "../../src/engine/plan/plan.ts";
+import { worldOf } from "../plan/world-of.ts";
+import type { State } from "./alphabet.ts";
+import { changes } from "./changes.ts";
+import { judges } from "./outcome.ts";
+import type { UpkeepGoal } from "./promises.ts";
+import { newTally, prove, proveAgain } from "./proof.ts";
+import { carefulPlanner, casesOf } from "./upkeep.ts";
+import { oneWorld, type World } from "./worlds.ts";
 
 function world(name: string, ...states: State[]): World {
   const change = changes.find((one) => one.name === name);

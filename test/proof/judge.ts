@@ -1,15 +1,15 @@
 /** Checks a plan against the rules of docs/development/proof.md, before, during and after each step. */
-import type { Facts } from "../../src/engine/observe/facts.js";
-import type { Plan, Stage } from "../../src/engine/plan/plan.js";
-import type { PlanRequest } from "../../src/engine/plan/request.js";
-import { isClientStep, type Step } from "../../src/engine/steps/kinds.js";
-import { minorOf, perform, quorate, possibleStatesOf, type Members } from "./etcd-model.js";
-import { judgeLeaders } from "./leaders.js";
-import { judgeEnd } from "./outcome.js";
-import { isUpkeep, judgeOrder } from "./promises.js";
-import { sumOf, type Sum } from "./sum.js";
-import { walk } from "./walk.js";
-import { ClientModel } from "./client-model.js";
+import type { Facts } from "../../src/engine/observe/facts.ts";
+import type { Plan, Stage } from "../../src/engine/plan/plan.ts";
+import type { PlanRequest } from "../../src/engine/plan/request.ts";
+import { isClientStep, type Step } from "../../src/engine/steps/kinds.ts";
+import { minorOf, perform, quorate, possibleStatesOf, type Members } from "./etcd-model.ts";
+import { judgeLeaders } from "./leaders.ts";
+import { judgeEnd } from "./outcome.ts";
+import { isUpkeep, judgeOrder } from "./promises.ts";
+import { sumOf, type Sum } from "./sum.ts";
+import { walk } from "./walk.ts";
+import { ClientModel } from "./client-model.ts";
 
 export interface Verdict {
   readonly violations: readonly string[];

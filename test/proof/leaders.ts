@@ -1,10 +1,10 @@
 /**
  * Checks transfers of leadership: at most one per rolling restart, to a restarted member; and the leader restarts last.
  */
-import type { Facts } from "../../src/engine/observe/facts.js";
-import { isVoter } from "../../src/engine/observe/quorum.js";
-import type { Step } from "../../src/engine/steps/kinds.js";
-import type { WalkedStep } from "./walk.js";
+import type { Facts } from "../../src/engine/observe/facts.ts";
+import { isVoter } from "../../src/engine/observe/quorum.ts";
+import type { Step } from "../../src/engine/steps/kinds.ts";
+import type { WalkedStep } from "./walk.ts";
 
 /** A rolling restart: successive restarts without a change of members or of the version in between. */
 interface Roll {

@@ -2,17 +2,17 @@
 import { fork } from "node:child_process";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
-import { changes } from "./changes.js";
-import { cpu, newTally, prove, type Tally } from "./proof.js";
-import { isUpkeep, upkeepGoals } from "./promises.js";
-import { openRecord, type Part } from "./record.js";
-import { cachingPlanner } from "./remember.js";
-import { some } from "./sample.js";
-import { addTally, formatTally } from "./say.js";
-import { printSeven } from "./seven.js";
-import { carefulPlanner, casesOf } from "./upkeep.js";
-import { worldsOf, type World } from "./worlds.js";
-import { withEveryLayout } from "./client-worlds.js";
+import { changes } from "./changes.ts";
+import { cpu, newTally, prove, type Tally } from "./proof.ts";
+import { isUpkeep, upkeepGoals } from "./promises.ts";
+import { openRecord, type Part } from "./record.ts";
+import { cachingPlanner } from "./remember.ts";
+import { some } from "./sample.ts";
+import { addTally, formatTally } from "./say.ts";
+import { printSeven } from "./seven.ts";
+import { carefulPlanner, casesOf } from "./upkeep.ts";
+import { worldsOf, type World } from "./worlds.ts";
+import { withEveryLayout } from "./client-worlds.ts";
 
 const { values } = parseArgs({
   options: {

@@ -1,15 +1,15 @@
 /**
  * Wrong planners, each with one mistake that people have made with real clusters. The proof has to detect every one.
  */
-import { converge } from "../../src/engine/plan/converge.js";
-import { goals } from "../../src/engine/plan/goals/goals.js";
-import type { Rule, ProposedStage } from "../../src/engine/plan/request.js";
-import { effectOf, type Step } from "../../src/engine/steps/kinds.js";
-import { join } from "../../src/engine/plan/rules/add-members.js";
-import { removeLostMembers, removeFormerMembers } from "../../src/engine/plan/rules/remove-members.js";
-import { roll } from "../../src/engine/plan/rules/roll.js";
-import { saveFirst } from "../../src/engine/plan/rules/save-first.js";
-import type { Planner } from "./proof.js";
+import { converge } from "../../src/engine/plan/converge.ts";
+import { goals } from "../../src/engine/plan/goals/goals.ts";
+import type { Rule, ProposedStage } from "../../src/engine/plan/request.ts";
+import { effectOf, type Step } from "../../src/engine/steps/kinds.ts";
+import { join } from "../../src/engine/plan/rules/add-members.ts";
+import { removeLostMembers, removeFormerMembers } from "../../src/engine/plan/rules/remove-members.ts";
+import { roll } from "../../src/engine/plan/rules/roll.ts";
+import { saveFirst } from "../../src/engine/plan/rules/save-first.ts";
+import type { Planner } from "./proof.ts";
 
 export interface Mutation {
   readonly name: string;

@@ -1,17 +1,17 @@
 /** Checks the end of a plan: the state of the cluster file, or a reason why it is not reached. */
-import type { Facts, MemberFacts } from "../../src/engine/observe/facts.js";
-import type { Observation } from "../../src/engine/observe/observation.js";
-import { QuorateError } from "../../src/base/errors/errors.js";
-import { desiredOf } from "../../src/engine/plan/desired.js";
-import { digestOf } from "../../src/base/files/digest.js";
-import type { HazardContext } from "../../src/engine/plan/hazards.js";
-import { dataHazards } from "../../src/engine/plan/hazards/data.js";
-import { membershipHazards } from "../../src/engine/plan/hazards/membership.js";
-import { reachHazards } from "../../src/engine/plan/hazards/reach.js";
-import type { Plan, Problem } from "../../src/engine/plan/plan.js";
-import type { PlanRequest } from "../../src/engine/plan/request.js";
-import type { MemberSpec } from "../../src/cluster-file/spec.js";
-import { isUpkeep, judgePromise } from "./promises.js";
+import type { Facts, MemberFacts } from "../../src/engine/observe/facts.ts";
+import type { Observation } from "../../src/engine/observe/observation.ts";
+import { QuorateError } from "../../src/base/errors/errors.ts";
+import { desiredOf } from "../../src/engine/plan/desired.ts";
+import { digestOf } from "../../src/base/files/digest.ts";
+import type { HazardContext } from "../../src/engine/plan/hazards.ts";
+import { dataHazards } from "../../src/engine/plan/hazards/data.ts";
+import { membershipHazards } from "../../src/engine/plan/hazards/membership.ts";
+import { reachHazards } from "../../src/engine/plan/hazards/reach.ts";
+import type { Plan, Problem } from "../../src/engine/plan/plan.ts";
+import type { PlanRequest } from "../../src/engine/plan/request.ts";
+import type { MemberSpec } from "../../src/cluster-file/spec.ts";
+import { isUpkeep, judgePromise } from "./promises.ts";
 
 export function judgeEnd(request: PlanRequest, plan: Plan): string[] {
   if (isUpkeep(request.goal)) return judgePromise(request, request.goal, plan);

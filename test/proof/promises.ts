@@ -1,11 +1,11 @@
 /** Checks that maintenance goals are reached, without using the rules that plan for them. */
-import type { Facts, MemberFacts } from "../../src/engine/observe/facts.js";
-import type { MemberSpec } from "../../src/cluster-file/spec.js";
-import type { Plan } from "../../src/engine/plan/plan.js";
-import type { PlanRequest } from "../../src/engine/plan/request.js";
-import { noUpkeep } from "../../src/engine/plan/upkeep.js";
-import type { Step } from "../../src/engine/steps/kinds.js";
-import type { WalkedStep } from "./walk.js";
+import type { Facts, MemberFacts } from "../../src/engine/observe/facts.ts";
+import type { MemberSpec } from "../../src/cluster-file/spec.ts";
+import type { Plan } from "../../src/engine/plan/plan.ts";
+import type { PlanRequest } from "../../src/engine/plan/request.ts";
+import { noUpkeep } from "../../src/engine/plan/upkeep.ts";
+import type { Step } from "../../src/engine/steps/kinds.ts";
+import type { WalkedStep } from "./walk.ts";
 
 export const upkeepGoals = [
   "renewed",

@@ -1,14 +1,14 @@
 /** A sample of the proof. The whole proof is `npm run proof`. */
 import { describe, expect, it } from "vitest";
-import { converge } from "../../src/engine/plan/converge.js";
-import { changes } from "./changes.js";
-import { explores, seed } from "../support/matrix.js";
-import { endings, judgeEnding } from "./endings.js";
-import { mutations } from "./mutations.js";
-import { newTally, prove, proveAgain } from "./proof.js";
-import { cachingPlanner } from "./remember.js";
-import { all, some } from "./sample.js";
-import { formatTally } from "./say.js";
+import { converge } from "../../src/engine/plan/converge.ts";
+import { changes } from "./changes.ts";
+import { explores, seed } from "../support/matrix.ts";
+import { endings, judgeEnding } from "./endings.ts";
+import { mutations } from "./mutations.ts";
+import { newTally, prove, proveAgain } from "./proof.ts";
+import { cachingPlanner } from "./remember.ts";
+import { all, some } from "./sample.ts";
+import { formatTally } from "./say.ts";
 
 /** A sample has a sixth of the worlds. */
 const nth = (every: number): number => (explores ? every : 6 * every);

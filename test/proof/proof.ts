@@ -1,9 +1,9 @@
 /** Plans for every world, checks every plan, and counts the results. */
-import { converge } from "../../src/engine/plan/converge.js";
-import { isEmpty, type Plan, type Stage } from "../../src/engine/plan/plan.js";
-import type { World } from "./worlds.js";
-import { interruptions } from "./again.js";
-import { judge } from "./judge.js";
+import { converge } from "../../src/engine/plan/converge.ts";
+import { isEmpty, type Plan, type Stage } from "../../src/engine/plan/plan.ts";
+import type { World } from "./worlds.ts";
+import { interruptions } from "./again.ts";
+import { judge } from "./judge.ts";
 
 export interface Tally {
   /** Plans that were made after another plan was interrupted, or after a further loss during it. */

@@ -3,8 +3,8 @@ import { createHash } from "node:crypto";
 import { appendFileSync, existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import type { Goal } from "../../src/engine/plan/plan.js";
-import type { Tally } from "./proof.js";
+import type { Goal } from "../../src/engine/plan/plan.ts";
+import type { Tally } from "./proof.ts";
 
 export interface Part {
   /** "clients" is the goal "running" with listed clients. */

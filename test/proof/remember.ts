@@ -2,14 +2,14 @@
  * The planner with a cache. The next stage depends only on the request and the facts. Most plans soon reach facts that
  * an earlier plan has reached, and are the same from there on.
  */
-import { converge } from "../../src/engine/plan/converge.js";
-import { goals } from "../../src/engine/plan/goals/goals.js";
-import type { Facts, MemberFacts } from "../../src/engine/observe/facts.js";
-import { quorum, formatQuorum } from "../../src/engine/observe/quorum.js";
-import type { Problem, Stage } from "../../src/engine/plan/plan.js";
-import type { Rule, PlanRequest } from "../../src/engine/plan/request.js";
-import { effectOf } from "../../src/engine/steps/kinds.js";
-import type { Planner } from "./proof.js";
+import { converge } from "../../src/engine/plan/converge.ts";
+import { goals } from "../../src/engine/plan/goals/goals.ts";
+import type { Facts, MemberFacts } from "../../src/engine/observe/facts.ts";
+import { quorum, formatQuorum } from "../../src/engine/observe/quorum.ts";
+import type { Problem, Stage } from "../../src/engine/plan/plan.ts";
+import type { Rule, PlanRequest } from "../../src/engine/plan/request.ts";
+import { effectOf } from "../../src/engine/steps/kinds.ts";
+import type { Planner } from "./proof.ts";
 
 /** Number of entries at which the cache is cleared, to limit its memory. */
 const limit = 150_000;

@@ -1,6 +1,6 @@
 /** Samples of worlds, which are the same for the same seed. */
-import { changes, type Change } from "./changes.js";
-import { worldsOf, type World } from "./worlds.js";
+import { changes, type Change } from "./changes.ts";
+import { worldsOf, type World } from "./worlds.ts";
 
 /** Every n-th world of a size, from an offset on. */
 export function* some(change: Change, size: number, every: number, offset = 0, orders = false): Generator<World> {

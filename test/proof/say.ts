@@ -1,5 +1,5 @@
 /** Formats the counts of a proof. */
-import type { Tally } from "./proof.js";
+import type { Tally } from "./proof.ts";
 
 const many = (count: number): string => count.toLocaleString("en-US");
 

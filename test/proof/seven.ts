@@ -1,8 +1,8 @@
 /** Measures planning for a cluster of seven. */
-import { converge } from "../../src/engine/plan/converge.js";
-import type { Plan } from "../../src/engine/plan/plan.js";
-import { changes } from "./changes.js";
-import { worldsOf, type World } from "./worlds.js";
+import { converge } from "../../src/engine/plan/converge.ts";
+import type { Plan } from "../../src/engine/plan/plan.ts";
+import { changes } from "./changes.ts";
+import { worldsOf, type World } from "./worlds.ts";
 
 /**
  * Seven healthy members with a leader, and a change of the file. Each call creates new objects, so no cache applies.

@@ -1,6 +1,6 @@
 /** Counts of the members at one moment. */
-import { spareOf } from "./live.js";
-import { minorOf, type Members } from "./etcd-model.js";
+import { spareOf } from "./live.ts";
+import { minorOf, type Members } from "./etcd-model.ts";
 
 export interface Sum {
   readonly voters: number;

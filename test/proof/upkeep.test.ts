@@ -1,15 +1,15 @@
 /** A sample of the proof for maintenance plans. */
 import { describe, expect, it } from "vitest";
-import { converge } from "../../src/engine/plan/converge.js";
-import { goals } from "../../src/engine/plan/goals/goals.js";
-import type { Rule } from "../../src/engine/plan/request.js";
-import { explores, seed, spread } from "../support/matrix.js";
-import { upkeepGoals, type UpkeepGoal } from "./promises.js";
-import { newTally, prove, proveAgain, type Planner } from "./proof.js";
-import { all } from "./sample.js";
-import { formatTally } from "./say.js";
-import { carefulPlanner, nearlyWell, casesOf } from "./upkeep.js";
-import type { World } from "./worlds.js";
+import { converge } from "../../src/engine/plan/converge.ts";
+import { goals } from "../../src/engine/plan/goals/goals.ts";
+import type { Rule } from "../../src/engine/plan/request.ts";
+import { explores, seed, spread } from "../support/matrix.ts";
+import { upkeepGoals, type UpkeepGoal } from "./promises.ts";
+import { newTally, prove, proveAgain, type Planner } from "./proof.ts";
+import { all } from "./sample.ts";
+import { formatTally } from "./say.ts";
+import { carefulPlanner, nearlyWell, casesOf } from "./upkeep.ts";
+import type { World } from "./worlds.ts";
 
 const every = explores ? 37 : 6 * 97;
 const timeout = 600_000;

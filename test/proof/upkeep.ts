@@ -1,17 +1,17 @@
 /** Worlds for maintenance goals, with the problems of certificates, databases and data that these goals solve. */
-import { faults } from "../../src/cluster-file/drill.js";
-import { withMember, type Facts, type MemberFacts } from "../../src/engine/observe/facts.js";
-import { hazards, type HazardContext } from "../../src/engine/plan/hazards.js";
-import { converge } from "../../src/engine/plan/converge.js";
-import type { PlanRequest, Rule } from "../../src/engine/plan/request.js";
-import { noUpkeep, withUpkeep, type Upkeep } from "../../src/engine/plan/upkeep.js";
-import { memberStates, type State } from "./alphabet.js";
-import { changes } from "./changes.js";
-import { hasQuorum } from "./live.js";
-import { contextOf } from "./outcome.js";
-import type { UpkeepGoal } from "./promises.js";
-import type { Planner } from "./proof.js";
-import { liveOf, oneWorld, type World } from "./worlds.js";
+import { faults } from "../../src/cluster-file/drill.ts";
+import { withMember, type Facts, type MemberFacts } from "../../src/engine/observe/facts.ts";
+import { hazards, type HazardContext } from "../../src/engine/plan/hazards.ts";
+import { converge } from "../../src/engine/plan/converge.ts";
+import type { PlanRequest, Rule } from "../../src/engine/plan/request.ts";
+import { noUpkeep, withUpkeep, type Upkeep } from "../../src/engine/plan/upkeep.ts";
+import { memberStates, type State } from "./alphabet.ts";
+import { changes } from "./changes.ts";
+import { hasQuorum } from "./live.ts";
+import { contextOf } from "./outcome.ts";
+import type { UpkeepGoal } from "./promises.ts";
+import type { Planner } from "./proof.ts";
+import { liveOf, oneWorld, type World } from "./worlds.ts";
 
 interface UpkeepCase {
   readonly what: string;

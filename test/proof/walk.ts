@@ -1,7 +1,7 @@
 /** The steps of a plan with the facts before each. */
-import type { Facts } from "../../src/engine/observe/facts.js";
-import type { Plan, Stage } from "../../src/engine/plan/plan.js";
-import { effectOf, kindOf, type Step } from "../../src/engine/steps/kinds.js";
+import type { Facts } from "../../src/engine/observe/facts.ts";
+import type { Plan, Stage } from "../../src/engine/plan/plan.ts";
+import { effectOf, kindOf, type Step } from "../../src/engine/steps/kinds.ts";
 
 export interface WalkedStep {
   readonly step: Step;

@@ -2,12 +2,12 @@
  * Small worlds: members in their states, who leads, and what the file asks for. Members in the same state are
  * interchangeable.
  */
-import type { Facts, MemberFacts } from "../../src/engine/observe/facts.js";
-import type { PlanRequest } from "../../src/engine/plan/request.js";
-import type { MemberSpec } from "../../src/cluster-file/spec.js";
-import { factsOfState, line, memberStates, sketches, hostStates, type State } from "./alphabet.js";
-import { cut, type Change, type Cut } from "./changes.js";
-import { hasQuorum, type Live } from "./live.js";
+import type { Facts, MemberFacts } from "../../src/engine/observe/facts.ts";
+import type { PlanRequest } from "../../src/engine/plan/request.ts";
+import type { MemberSpec } from "../../src/cluster-file/spec.ts";
+import { factsOfState, line, memberStates, sketches, hostStates, type State } from "./alphabet.ts";
+import { cut, type Change, type Cut } from "./changes.ts";
+import { hasQuorum, type Live } from "./live.ts";
 
 export interface World {
   readonly label: () => string;

@@ -1,13 +1,13 @@
 /** Creates small worlds from members in any state. */
-import { FakeLedger } from "../fake/fake-ledger.js";
-import { placeOf, readIdentity, writeIdentity } from "../fake/fake-identity.js";
-import type { FakeEtcd } from "../fake/fake-etcd.js";
-import type { FakeFiles } from "../fake/fake-files.js";
-import type { FakeMachine } from "../fake/fake-machine.js";
-import { FakeWorld, type FakeOperator } from "../fake/fake-world.js";
-import { attempt } from "../fake/attempt.js";
-import { plannedClusterId } from "../../src/engine/observe/facts-of.js";
-import type { Spec } from "../../src/cluster-file/spec.js";
+import { FakeLedger } from "../fake/fake-ledger.ts";
+import { placeOf, readIdentity, writeIdentity } from "../fake/fake-identity.ts";
+import type { FakeEtcd } from "../fake/fake-etcd.ts";
+import type { FakeFiles } from "../fake/fake-files.ts";
+import type { FakeMachine } from "../fake/fake-machine.ts";
+import { FakeWorld, type FakeOperator } from "../fake/fake-world.ts";
+import { attempt } from "../fake/attempt.ts";
+import { plannedClusterId } from "../../src/engine/observe/facts-of.ts";
+import type { Spec } from "../../src/cluster-file/spec.ts";
 
 /** A cluster that has formed, with its hosts' files after their preparation and at the end. */
 export interface Formed {

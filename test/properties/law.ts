@@ -1,5 +1,5 @@
 import * as fc from "fast-check";
-import { explores } from "../support/matrix.js";
+import { explores } from "../support/matrix.ts";
 
 /** Number of runs of each property. QUORATE_LAW_RUNS changes it. */
 const runs = Number(process.env["QUORATE_LAW_RUNS"] ?? (explores ? 300 : 100));

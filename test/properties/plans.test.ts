@@ -1,17 +1,17 @@
 /** Properties 3, 4 and 5 of ARCHITECTURE.md: plans for random facts, including impossible ones. */
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { plannedClusterId } from "../../src/engine/observe/facts-of.js";
-import { equal, silent, withMember, type Facts } from "../../src/engine/observe/facts.js";
-import { quorum } from "../../src/engine/observe/quorum.js";
-import { converge } from "../../src/engine/plan/converge.js";
-import type { Goal, Plan } from "../../src/engine/plan/plan.js";
-import type { PlanRequest } from "../../src/engine/plan/request.js";
-import { effectOf, isDone, type Step } from "../../src/engine/steps/kinds.js";
-import { keyCanary } from "../fake/fake-authority.js";
-import { anyFacts } from "./arbitrary/facts.js";
-import { anySpec } from "./arbitrary/spec.js";
-import { law } from "./law.js";
+import { plannedClusterId } from "../../src/engine/observe/facts-of.ts";
+import { equal, silent, withMember, type Facts } from "../../src/engine/observe/facts.ts";
+import { quorum } from "../../src/engine/observe/quorum.ts";
+import { converge } from "../../src/engine/plan/converge.ts";
+import type { Goal, Plan } from "../../src/engine/plan/plan.ts";
+import type { PlanRequest } from "../../src/engine/plan/request.ts";
+import { effectOf, isDone, type Step } from "../../src/engine/steps/kinds.ts";
+import { keyCanary } from "../fake/fake-authority.ts";
+import { anyFacts } from "./arbitrary/facts.ts";
+import { anySpec } from "./arbitrary/spec.ts";
+import { law } from "./law.ts";
 
 interface Case {
   readonly request: PlanRequest;

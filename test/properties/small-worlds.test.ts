@@ -1,13 +1,13 @@
 /** Every small world: three members in every state, with and without the operator's records of the cluster. */
 import { beforeAll, describe, expect, it } from "vitest";
-import { quorum } from "../../src/engine/observe/quorum.js";
-import { isEmpty, refused, type Plan } from "../../src/engine/plan/plan.js";
-import { effectOf } from "../../src/engine/steps/kinds.js";
-import { planOf, survey } from "../../src/jobs/run/survey/survey.js";
-import { attempt, factsNow } from "../fake/attempt.js";
-import { sampleSpec } from "../fake/sample-spec.js";
-import { spread } from "../support/matrix.js";
-import { allOf, arrange, formOnce, stateNames, type Formed, type State } from "./arrange.js";
+import { quorum } from "../../src/engine/observe/quorum.ts";
+import { isEmpty, refused, type Plan } from "../../src/engine/plan/plan.ts";
+import { effectOf } from "../../src/engine/steps/kinds.ts";
+import { planOf, survey } from "../../src/jobs/run/survey/survey.ts";
+import { attempt, factsNow } from "../fake/attempt.ts";
+import { sampleSpec } from "../fake/sample-spec.ts";
+import { spread } from "../support/matrix.ts";
+import { allOf, arrange, formOnce, stateNames, type Formed, type State } from "./arrange.ts";
 
 let formed: Formed;
 beforeAll(async () => {

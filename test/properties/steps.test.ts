@@ -1,11 +1,11 @@
 /** Properties 1 and 6 of ARCHITECTURE.md: single steps with random facts. */
 import { describe, expect, it } from "vitest";
-import type { Facts } from "../../src/engine/observe/facts.js";
-import { effectOf, isDone, kindOf } from "../../src/engine/steps/kinds.js";
-import { anyFacts } from "./arbitrary/facts.js";
-import { anySpec } from "./arbitrary/spec.js";
-import { anyStep } from "./arbitrary/step.js";
-import { law } from "./law.js";
+import type { Facts } from "../../src/engine/observe/facts.ts";
+import { effectOf, isDone, kindOf } from "../../src/engine/steps/kinds.ts";
+import { anyFacts } from "./arbitrary/facts.ts";
+import { anySpec } from "./arbitrary/spec.ts";
+import { anyStep } from "./arbitrary/step.ts";
+import { law } from "./law.ts";
 
 const nothing: Facts = { formed: "no", alarms: [], downgrade: "", saved: [], members: {} };
 

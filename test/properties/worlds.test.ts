@@ -2,18 +2,18 @@
 import { dirname } from "node:path";
 import * as fc from "fast-check";
 import { beforeAll, describe, expect, it } from "vitest";
-import type { Facts, MemberFacts } from "../../src/engine/observe/facts.js";
-import { equal } from "../../src/engine/observe/facts.js";
-import type { Spec } from "../../src/cluster-file/spec.js";
-import { effectOf, kindOf, type Step } from "../../src/engine/steps/kinds.js";
-import { attempt, factsNow } from "../fake/attempt.js";
-import type { FakeSession, FakeWorld } from "../fake/fake-world.js";
-import { Killed } from "../fake/killed.js";
-import { sampleSpec } from "../fake/sample-spec.js";
-import { withAnyLeader } from "../scenarios/reference.js";
-import { arrange, formOnce, stateNames, type Formed, type State } from "./arrange.js";
-import { stepOf } from "./arbitrary/step.js";
-import { law } from "./law.js";
+import type { Facts, MemberFacts } from "../../src/engine/observe/facts.ts";
+import { equal } from "../../src/engine/observe/facts.ts";
+import type { Spec } from "../../src/cluster-file/spec.ts";
+import { effectOf, kindOf, type Step } from "../../src/engine/steps/kinds.ts";
+import { attempt, factsNow } from "../fake/attempt.ts";
+import type { FakeSession, FakeWorld } from "../fake/fake-world.ts";
+import { Killed } from "../fake/killed.ts";
+import { sampleSpec } from "../fake/sample-spec.ts";
+import { withAnyLeader } from "../scenarios/reference.ts";
+import { arrange, formOnce, stateNames, type Formed, type State } from "./arrange.ts";
+import { stepOf } from "./arbitrary/step.ts";
+import { law } from "./law.ts";
 
 let formed: readonly Formed[];
 beforeAll(async () => {

@@ -3,11 +3,11 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { loadSpec } from "../../src/index.js";
-import { must } from "../lab/execute.js";
-import { needProgram } from "../support/programs.js";
-import { blockOf, scriptOf } from "./page.js";
-import { needTerraform } from "./terraform.js";
+import { loadSpec } from "../../src/index.ts";
+import { must } from "../lab/execute.ts";
+import { needProgram } from "../support/programs.ts";
+import { blockOf, scriptOf } from "./page.ts";
+import { needTerraform } from "./terraform.ts";
 
 needProgram("jq");
 needProgram("ansible-inventory");

@@ -3,7 +3,7 @@ import { mkdtempSync, readFileSync, rmSync, symlinkSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { onTestFinished } from "vitest";
-import { project } from "../lab/folders.js";
+import { project } from "../lab/folders.ts";
 
 const page = readFileSync(join(project, "docs", "recipes.md"), "utf8");
 

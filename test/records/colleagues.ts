@@ -3,10 +3,10 @@ import { generateX25519Identity, identityToRecipient } from "age-encryption";
 import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect } from "vitest";
-import { LocalOperator, said, type Ended } from "../cli/quorate.js";
-import { run } from "../export/handed-cluster.js";
-import { etcdFolder } from "../support/etcd-binaries.js";
-import { freePorts } from "../support/free-ports.js";
+import { LocalOperator, said, type Ended } from "../cli/quorate.ts";
+import { run } from "../export/handed-cluster.ts";
+import { etcdFolder } from "../support/etcd-binaries.ts";
+import { freePorts } from "../support/free-ports.ts";
 
 export class Colleague extends LocalOperator {
   readonly records = join(this.folder, ".quorate", "team");

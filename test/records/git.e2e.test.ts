@@ -3,8 +3,8 @@ import { execFileSync } from "node:child_process";
 import { appendFileSync, mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterEach, expect, it } from "vitest";
-import { quorate } from "../cli/memory-terminal.js";
-import { TrustSite } from "../trust/site.js";
+import { quorate } from "../cli/memory-terminal.ts";
+import { TrustSite } from "../trust/site.ts";
 
 let site: TrustSite;
 afterEach(() => site.remove());

@@ -2,7 +2,7 @@ import { mkdir, mkdtemp, readdir, rm, utimes, writeFile } from "node:fs/promises
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { makeRecordsFolder } from "../../src/base/files/durable-file.js";
+import { makeRecordsFolder } from "../../src/base/files/durable-file.ts";
 
 test("removes temporary files of killed processes next to the records after a day", async () => {
   const base = await mkdtemp(join(tmpdir(), "quorate-leftovers-"));

@@ -3,10 +3,10 @@ import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout } from "node:timers/promises";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { loadSpec, openWorld, plan, survey } from "../../src/index.js";
-import { etcdFolder } from "../support/etcd-binaries.js";
-import { freePorts } from "../support/free-ports.js";
-import { Colleagues, type Colleague } from "./colleagues.js";
+import { loadSpec, openWorld, plan, survey } from "../../src/index.ts";
+import { etcdFolder } from "../support/etcd-binaries.ts";
+import { freePorts } from "../support/free-ports.ts";
+import { Colleagues, type Colleague } from "./colleagues.ts";
 
 const version = "3.7.3";
 

@@ -2,12 +2,12 @@
 import { existsSync, readFileSync, renameSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, it, onTestFinished, vi } from "vitest";
-import { readCatalogue } from "../../src/data/backup/catalogue.js";
-import { chooseBackup } from "../../src/data/backup/choose.js";
-import { readContext } from "../../src/data/backup/fetch.js";
-import { loadSpec } from "../../src/index.js";
-import { openBackups } from "../../src/world/open-backups.js";
-import { Colleagues, type Colleague } from "./colleagues.js";
+import { readCatalogue } from "../../src/data/backup/catalogue.ts";
+import { chooseBackup } from "../../src/data/backup/choose.ts";
+import { readContext } from "../../src/data/backup/fetch.ts";
+import { loadSpec } from "../../src/index.ts";
+import { openBackups } from "../../src/world/open-backups.ts";
+import { Colleagues, type Colleague } from "./colleagues.ts";
 
 vi.setConfig({ testTimeout: 180_000, hookTimeout: 180_000 });
 

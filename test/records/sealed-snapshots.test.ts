@@ -3,12 +3,12 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { generateX25519Identity, identityToRecipient } from "age-encryption";
 import { expect, onTestFinished, test } from "vitest";
-import { readSpecFile } from "../../src/cluster-file/load.js";
-import { openSnapshot } from "../../src/jobs/open-snapshot.js";
-import { openConnection, openWorld } from "../../src/world/open.js";
-import { saveInRecords } from "../../src/world/open-upkeep.js";
-import { databaseOf, withDigest } from "../files/sample-database.js";
-import { testFolder } from "../pki/test-folder.js";
+import { readSpecFile } from "../../src/cluster-file/load.ts";
+import { openSnapshot } from "../../src/jobs/open-snapshot.ts";
+import { openConnection, openWorld } from "../../src/world/open.ts";
+import { saveInRecords } from "../../src/world/open-upkeep.ts";
+import { databaseOf, withDigest } from "../files/sample-database.ts";
+import { testFolder } from "../pki/test-folder.ts";
 
 const value = "a value that nobody else may read";
 const snapshot = withDigest(await databaseOf([["/secret", value]]));

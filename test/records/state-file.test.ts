@@ -3,8 +3,8 @@ import { mkdir, mkdtemp, readdir, readFile, readlink, rm, stat, symlink, writeFi
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { parseBundle } from "../../src/adapters/records/bundle.js";
-import { quorate } from "../cli/memory-terminal.js";
+import { parseBundle } from "../../src/adapters/records/bundle.ts";
+import { quorate } from "../cli/memory-terminal.ts";
 
 const clusterFile = `name: etcd
 members:

@@ -2,14 +2,14 @@
 import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { readSpecFile } from "../../src/cluster-file/load.js";
-import { memberNamed } from "../../src/cluster-file/spec.js";
-import { loadSpec, openWorld } from "../../src/index.js";
-import type { Ended } from "../cli/quorate.js";
-import { DatabaseCluster } from "../maintenance/database-cluster.js";
-import { etcdFolder } from "../support/etcd-binaries.js";
-import { until } from "../support/until.js";
-import { diagnosisIn, type PrintedDiagnosis } from "./output.js";
+import { readSpecFile } from "../../src/cluster-file/load.ts";
+import { memberNamed } from "../../src/cluster-file/spec.ts";
+import { loadSpec, openWorld } from "../../src/index.ts";
+import type { Ended } from "../cli/quorate.ts";
+import { DatabaseCluster } from "../maintenance/database-cluster.ts";
+import { etcdFolder } from "../support/etcd-binaries.ts";
+import { until } from "../support/until.ts";
+import { diagnosisIn, type PrintedDiagnosis } from "./output.ts";
 
 export const recover = ["recover", "--yes", "--name", "trial", "--bump-revision", "100"];
 

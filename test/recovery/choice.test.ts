@@ -1,14 +1,14 @@
 import { describe, expect, it } from "vitest";
-import { diagnosisLines } from "../../src/render/diagnosis-text.js";
-import { plain } from "../../src/render/style.js";
-import { emptyLog } from "../../src/adapters/etcd/wal/read-log.js";
-import type { Usable } from "../../src/engine/copies/copy.js";
-import type { Facts, MemberFacts } from "../../src/engine/observe/facts.js";
-import type { Diagnosis } from "../../src/engine/recovery/diagnosis.js";
-import type { RecoveryOptions } from "../../src/engine/recovery/situation.js";
-import type { Survivor } from "../../src/engine/recovery/survivor.js";
-import { withoutQuorum } from "../../src/engine/recovery/without-quorum.js";
-import { sampleSpec } from "../fake/sample-spec.js";
+import { diagnosisLines } from "../../src/render/diagnosis-text.ts";
+import { plain } from "../../src/render/style.ts";
+import { emptyLog } from "../../src/adapters/etcd/wal/read-log.ts";
+import type { Usable } from "../../src/engine/copies/copy.ts";
+import type { Facts, MemberFacts } from "../../src/engine/observe/facts.ts";
+import type { Diagnosis } from "../../src/engine/recovery/diagnosis.ts";
+import type { RecoveryOptions } from "../../src/engine/recovery/situation.ts";
+import type { Survivor } from "../../src/engine/recovery/survivor.ts";
+import { withoutQuorum } from "../../src/engine/recovery/without-quorum.ts";
+import { sampleSpec } from "../fake/sample-spec.ts";
 
 const spec = sampleSpec();
 const members = ["a", "b", "c", "d", "e"].map((id, index) => ({

@@ -1,12 +1,12 @@
 /** Clients that remember a revision or a term go on after a recovery from a stale member, without a restart. */
 import { readFileSync } from "node:fs";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { openClient } from "../etcd-client/client.js";
-import { until } from "../support/until.js";
-import { harm } from "../truth/catalogue/harms.js";
-import { clientOptions } from "../workload/child.js";
-import { BrokenCluster } from "./broken-cluster.js";
-import { needClients, startApiServer, startPatroni } from "./real-clients.js";
+import { openClient } from "../etcd-client/client.ts";
+import { until } from "../support/until.ts";
+import { harm } from "../truth/catalogue/harms.ts";
+import { clientOptions } from "../workload/child.ts";
+import { BrokenCluster } from "./broken-cluster.ts";
+import { needClients, startApiServer, startPatroni } from "./real-clients.ts";
 
 needClients();
 const cluster = new BrokenCluster("3.5.30");

@@ -3,15 +3,15 @@ import { mkdtempSync, readFileSync, rmSync, statSync, truncateSync, writeFileSyn
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, it } from "vitest";
-import { withBoltFile } from "../../src/adapters/etcd/database/bolt-file.js";
-import { metaChecksum } from "../../src/adapters/etcd/database/bolt-meta.js";
-import { patchBoltFile } from "../../src/adapters/etcd/database/bolt-patch.js";
-import { writeBoltFile } from "../../src/adapters/etcd/database/bolt-writer.js";
-import { revisionKey } from "../../src/adapters/etcd/database/mvcc.js";
-import { KeyValue } from "../../src/adapters/etcd/proto/kv.js";
-import { snapshotContent } from "../../src/data/backup/snapshot-content.js";
-import { contentOf } from "../../src/data/salvage/gather.js";
-import { storeIn } from "../../src/engine/recovery/read-store.js";
+import { withBoltFile } from "../../src/adapters/etcd/database/bolt-file.ts";
+import { metaChecksum } from "../../src/adapters/etcd/database/bolt-meta.ts";
+import { patchBoltFile } from "../../src/adapters/etcd/database/bolt-patch.ts";
+import { writeBoltFile } from "../../src/adapters/etcd/database/bolt-writer.ts";
+import { revisionKey } from "../../src/adapters/etcd/database/mvcc.ts";
+import { KeyValue } from "../../src/adapters/etcd/proto/kv.ts";
+import { snapshotContent } from "../../src/data/backup/snapshot-content.ts";
+import { contentOf } from "../../src/data/salvage/gather.ts";
+import { storeIn } from "../../src/engine/recovery/read-store.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "quorate-database-"));
 afterAll(() => rmSync(folder, { recursive: true }));

@@ -1,10 +1,10 @@
 import { expect, test } from "vitest";
-import { QuorateError } from "../../src/base/errors/errors.js";
-import { planRecovery } from "../../src/jobs/recover/plan-recovery.js";
-import type { World } from "../../src/world/world.js";
-import { attempt } from "../fake/attempt.js";
-import { FakeWorld } from "../fake/fake-world.js";
-import { only } from "../scenarios/changes.js";
+import { QuorateError } from "../../src/base/errors/errors.ts";
+import { planRecovery } from "../../src/jobs/recover/plan-recovery.ts";
+import type { World } from "../../src/world/world.ts";
+import { attempt } from "../fake/attempt.ts";
+import { FakeWorld } from "../fake/fake-world.ts";
+import { only } from "../scenarios/changes.ts";
 
 test("the diagnosis names the hosts that deny access, as the plan does, and not a lack of survivors", async () => {
   const world = new FakeWorld(only("abc"));

@@ -1,8 +1,8 @@
 /** The logins from which the peer ports are dialled take a second for a dead host, so they do not wait for the files. */
 import { expect, test, vi } from "vitest";
-import type { Through } from "../../src/adapters/etcd/cluster.js";
-import { planRecovery } from "../../src/jobs/recover/plan-recovery.js";
-import { adoptedNodes } from "../fake/kubeadm/kubeadm-world.js";
+import type { Through } from "../../src/adapters/etcd/cluster.ts";
+import { planRecovery } from "../../src/jobs/recover/plan-recovery.ts";
+import { adoptedNodes } from "../fake/kubeadm/kubeadm-world.ts";
 
 test.each([
   [["b", "c"], 3, "quorum-lost"],

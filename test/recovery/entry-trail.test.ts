@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { emptyTrail, extendTrail } from "../../src/adapters/etcd/wal/entry-trail.js";
+import { emptyTrail, extendTrail } from "../../src/adapters/etcd/wal/entry-trail.ts";
 
 const entry = (index: number, data: Uint8Array) => ({ term: 2n, index: BigInt(index), isChange: false, data });
 

@@ -1,9 +1,9 @@
 /** Earlier releases bump the revision and let the members join behind the fence. */
 import { beforeAll, expect, onTestFinished, test } from "vitest";
-import { ReleasedCluster } from "../releases/released-cluster.js";
-import { buildReleases, releases } from "../releases/releases.js";
-import { harm } from "../truth/catalogue/harms.js";
-import { recover } from "./broken-cluster.js";
+import { ReleasedCluster } from "../releases/released-cluster.ts";
+import { buildReleases, releases } from "../releases/releases.ts";
+import { harm } from "../truth/catalogue/harms.ts";
+import { recover } from "./broken-cluster.ts";
 
 beforeAll(() => buildReleases());
 

@@ -3,10 +3,10 @@ import { execFile } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { grpcBalancer } from "../support/grpc-balancer.js";
-import { httpStatus } from "../support/http-status.js";
-import { realEtcd, type RealEtcd } from "../support/real-etcd.js";
-import { until } from "../support/until.js";
+import { grpcBalancer } from "../support/grpc-balancer.ts";
+import { httpStatus } from "../support/http-status.ts";
+import { realEtcd, type RealEtcd } from "../support/real-etcd.ts";
+import { until } from "../support/until.ts";
 
 const main = fileURLToPath(new URL("../../dist/cli/main.js", import.meta.url));
 const consent = ["--yes", "--name", "etcd"];

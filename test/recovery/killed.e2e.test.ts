@@ -1,8 +1,8 @@
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { said } from "../cli/quorate.js";
-import { explores } from "../support/matrix.js";
-import { harm } from "../truth/catalogue/harms.js";
-import { BrokenCluster, recover } from "./broken-cluster.js";
+import { said } from "../cli/quorate.ts";
+import { explores } from "../support/matrix.ts";
+import { harm } from "../truth/catalogue/harms.ts";
+import { BrokenCluster, recover } from "./broken-cluster.ts";
 
 const cluster = new BrokenCluster("3.5.30");
 beforeAll(() => cluster.start());

@@ -1,6 +1,6 @@
 /** Which entries of a WAL need no replay. */
 import { expect, test } from "vitest";
-import { storeChangedBy } from "../../src/adapters/etcd/wal/requests.js";
+import { storeChangedBy } from "../../src/adapters/etcd/wal/requests.ts";
 
 /** Field 100, with the request's ID. */
 const header = "a206020801";

@@ -1,9 +1,9 @@
 /** What the disasters of `quorate recover` share. */
 import { expect } from "vitest";
-import type { Scene } from "../disasters/scene.js";
-import type { LabHost } from "../lab/host.js";
-import { said } from "../lab/operator.js";
-import { diagnosisIn, type PrintedDiagnosis } from "./output.js";
+import type { Scene } from "../disasters/scene.ts";
+import type { LabHost } from "../lab/host.ts";
+import { said } from "../lab/operator.ts";
+import { diagnosisIn, type PrintedDiagnosis } from "./output.ts";
 
 export const hostsOf = ({ lab }: Scene): [LabHost, LabHost, LabHost] => [
   lab.host("etcd-host0"),

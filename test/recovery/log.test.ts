@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
-import { crc32c } from "../../src/adapters/etcd/wal/crc32c.js";
-import { messageOf } from "../../src/adapters/etcd/wal/fields.js";
-import { emptyLog } from "../../src/adapters/etcd/wal/read-log.js";
-import { raftMembers } from "../../src/engine/recovery/raft-members.js";
-import { entry, read, segmentsOf, state, three } from "./sample-log.js";
+import { crc32c } from "../../src/adapters/etcd/wal/crc32c.ts";
+import { messageOf } from "../../src/adapters/etcd/wal/fields.ts";
+import { emptyLog } from "../../src/adapters/etcd/wal/read-log.ts";
+import { raftMembers } from "../../src/engine/recovery/raft-members.ts";
+import { entry, read, segmentsOf, state, three } from "./sample-log.ts";
 
 it("CRC-32C has the check value of its specification", () => {
   expect(crc32c(Buffer.from("123456789"))).toBe(0xe3069283);

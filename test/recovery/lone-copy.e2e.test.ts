@@ -2,14 +2,14 @@
 import { readdirSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { expect, onTestFinished, test, vi } from "vitest";
-import { readWalIdentity } from "../../src/adapters/etcd/wal-identity.js";
-import { openLocalShell } from "../../src/adapters/host/local-host.js";
-import { ShellHost } from "../../src/adapters/host/shell-host.js";
-import { MemberFiles } from "../../src/data/salvage/member-files.js";
-import { readFiles, type FilesRead } from "../../src/engine/recovery/read-files.js";
-import { readLoneCopy } from "../../src/engine/recovery/read-lone-copy.js";
-import { sampleSpec } from "../fake/sample-spec.js";
-import { HandCluster } from "../upgrade-check/by-hand.js";
+import { readWalIdentity } from "../../src/adapters/etcd/wal-identity.ts";
+import { openLocalShell } from "../../src/adapters/host/local-host.ts";
+import { ShellHost } from "../../src/adapters/host/shell-host.ts";
+import { MemberFiles } from "../../src/data/salvage/member-files.ts";
+import { readFiles, type FilesRead } from "../../src/engine/recovery/read-files.ts";
+import { readLoneCopy } from "../../src/engine/recovery/read-lone-copy.ts";
+import { sampleSpec } from "../fake/sample-spec.ts";
+import { HandCluster } from "../upgrade-check/by-hand.ts";
 
 async function fillOneSegment({ first }: HandCluster) {
   const body = JSON.stringify({ key: btoa("large"), value: Buffer.alloc(1_000_000, "v").toString("base64") });

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { KeyValue } from "../../src/adapters/etcd/proto/kv.js";
-import { lostChanges } from "../../src/data/salvage/lost-changes.js";
-import type { Doubt, KeyHistory } from "../../src/data/undo/history.js";
+import { KeyValue } from "../../src/adapters/etcd/proto/kv.ts";
+import { lostChanges } from "../../src/data/salvage/lost-changes.ts";
+import type { Doubt, KeyHistory } from "../../src/data/undo/history.ts";
 
 type Write = readonly [position: number, key: string, value?: string, doubt?: Doubt];
 

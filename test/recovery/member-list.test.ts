@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
-import { planRecovery } from "../../src/jobs/recover/plan-recovery.js";
-import { attempt, factsNow } from "../fake/attempt.js";
-import { FakeWorld } from "../fake/fake-world.js";
-import { only } from "../scenarios/changes.js";
+import { planRecovery } from "../../src/jobs/recover/plan-recovery.ts";
+import { attempt, factsNow } from "../fake/attempt.ts";
+import { FakeWorld } from "../fake/fake-world.ts";
+import { only } from "../scenarios/changes.ts";
 
 test("--replace-data also holds while a lost member is removed", async () => {
   const world = new FakeWorld(only("abcde"));

@@ -13,22 +13,22 @@ import {
 import { userInfo } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test, vi } from "vitest";
-import { readWalIdentity } from "../../src/adapters/etcd/wal-identity.js";
-import { openLocalShell } from "../../src/adapters/host/local-host.js";
-import { ShellHost } from "../../src/adapters/host/shell-host.js";
-import { FolderFiles } from "../../src/data/salvage/folder-files.js";
-import { KeptCopies } from "../../src/data/salvage/kept-copies.js";
-import { MemberFiles } from "../../src/data/salvage/member-files.js";
-import { salvage } from "../../src/data/salvage/salvage.js";
-import { readFiles } from "../../src/engine/recovery/read-files.js";
-import { sendFiles } from "../../src/engine/steps/new-data.js";
-import { contentOf, fitSnapshot } from "../../src/jobs/restore/fit-snapshot.js";
-import { snapshotSource } from "../../src/jobs/restore/restore-source.js";
-import { scratchEtcdFrom } from "../../src/world/open-scratch-etcd.js";
-import { FakeWorld } from "../fake/fake-world.js";
-import { sampleSpec } from "../fake/sample-spec.js";
-import { etcdFolder } from "../support/etcd-binaries.js";
-import { HandCluster } from "../upgrade-check/by-hand.js";
+import { readWalIdentity } from "../../src/adapters/etcd/wal-identity.ts";
+import { openLocalShell } from "../../src/adapters/host/local-host.ts";
+import { ShellHost } from "../../src/adapters/host/shell-host.ts";
+import { FolderFiles } from "../../src/data/salvage/folder-files.ts";
+import { KeptCopies } from "../../src/data/salvage/kept-copies.ts";
+import { MemberFiles } from "../../src/data/salvage/member-files.ts";
+import { salvage } from "../../src/data/salvage/salvage.ts";
+import { readFiles } from "../../src/engine/recovery/read-files.ts";
+import { sendFiles } from "../../src/engine/steps/new-data.ts";
+import { contentOf, fitSnapshot } from "../../src/jobs/restore/fit-snapshot.ts";
+import { snapshotSource } from "../../src/jobs/restore/restore-source.ts";
+import { scratchEtcdFrom } from "../../src/world/open-scratch-etcd.ts";
+import { FakeWorld } from "../fake/fake-world.ts";
+import { sampleSpec } from "../fake/sample-spec.ts";
+import { etcdFolder } from "../support/etcd-binaries.ts";
+import { HandCluster } from "../upgrade-check/by-hand.ts";
 
 const version = "3.5.30";
 

@@ -1,12 +1,12 @@
 /** Counts the throw-away starts of a restore, and sees what runs beside them. */
 import { join } from "node:path";
 import { afterAll, beforeAll, beforeEach, expect, test, vi } from "vitest";
-import { QuorateError } from "../../src/base/errors/errors.js";
-import { startScratchEtcd } from "../../src/data/backup/scratch-etcd.js";
-import { open } from "../../src/index.js";
-import { DatabaseCluster } from "../maintenance/database-cluster.js";
+import { QuorateError } from "../../src/base/errors/errors.ts";
+import { startScratchEtcd } from "../../src/data/backup/scratch-etcd.ts";
+import { open } from "../../src/index.ts";
+import { DatabaseCluster } from "../maintenance/database-cluster.ts";
 
-vi.mock("../../src/data/backup/scratch-etcd.js", { spy: true });
+vi.mock("../../src/data/backup/scratch-etcd.ts", { spy: true });
 
 const cluster = new DatabaseCluster("3.5.30");
 const opened = () => open(join(cluster.folder, "cluster.yaml"));

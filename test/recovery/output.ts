@@ -1,6 +1,6 @@
 /** The shape of a diagnosis in the output of `quorate recover --json`. */
 import { z } from "zod";
-import { coordination } from "../cli/output-coordination.js";
+import { coordination } from "../cli/output-coordination.ts";
 
 const text = z.string();
 const known = text.optional();

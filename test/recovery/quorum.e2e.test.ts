@@ -1,9 +1,9 @@
 import { execFileSync } from "node:child_process";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { said } from "../cli/quorate.js";
-import { onVersion } from "../support/matrix.js";
-import { harm } from "../truth/catalogue/harms.js";
-import { BrokenCluster, recover } from "./broken-cluster.js";
+import { said } from "../cli/quorate.ts";
+import { onVersion } from "../support/matrix.ts";
+import { harm } from "../truth/catalogue/harms.ts";
+import { BrokenCluster, recover } from "./broken-cluster.ts";
 
 const digestsIn = (folder: string): string =>
   execFileSync("sh", ["-c", "find . -type f | sort | xargs cksum"], { cwd: folder, encoding: "utf8" });

@@ -9,8 +9,8 @@ import { text } from "node:stream/consumers";
 import { fileURLToPath } from "node:url";
 import { onTestFinished } from "vitest";
 import { clients, hasClients } from "../../scripts/test-clients.mjs";
-import { freePorts } from "../support/free-ports.js";
-import { testAuthority } from "../support/test-certificates.js";
+import { freePorts } from "../support/free-ports.ts";
+import { testAuthority } from "../support/test-certificates.ts";
 
 export { clients };
 

@@ -2,19 +2,19 @@
 import { readdirSync, readFileSync, statSync, truncateSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { afterAll, afterEach, beforeAll, expect, test, vi } from "vitest";
-import { ShellHost } from "../../src/adapters/host/shell-host.js";
-import { startScratchEtcd } from "../../src/data/backup/scratch-etcd.js";
-import { runUntil } from "../../src/data/backup/throw-away.js";
-import { checkRestored } from "../../src/engine/steps/check-restored.js";
-import { checkSurvivor } from "../../src/engine/steps/check-survivor.js";
-import { returnData } from "../../src/engine/steps/return-data.js";
-import { open, QuorateError } from "../../src/index.js";
-import type { JobEvent } from "../../src/jobs/events.js";
-import { harm } from "../truth/catalogue/harms.js";
-import { BrokenCluster } from "./broken-cluster.js";
+import { ShellHost } from "../../src/adapters/host/shell-host.ts";
+import { startScratchEtcd } from "../../src/data/backup/scratch-etcd.ts";
+import { runUntil } from "../../src/data/backup/throw-away.ts";
+import { checkRestored } from "../../src/engine/steps/check-restored.ts";
+import { checkSurvivor } from "../../src/engine/steps/check-survivor.ts";
+import { returnData } from "../../src/engine/steps/return-data.ts";
+import { open, QuorateError } from "../../src/index.ts";
+import type { JobEvent } from "../../src/jobs/events.ts";
+import { harm } from "../truth/catalogue/harms.ts";
+import { BrokenCluster } from "./broken-cluster.ts";
 
-vi.mock("../../src/data/backup/scratch-etcd.js", { spy: true });
-vi.mock("../../src/data/backup/throw-away.js", { spy: true });
+vi.mock("../../src/data/backup/scratch-etcd.ts", { spy: true });
+vi.mock("../../src/data/backup/throw-away.ts", { spy: true });
 
 const cluster = new BrokenCluster("3.5.30");
 const all = ["etcd-0", "etcd-1", "etcd-2"];

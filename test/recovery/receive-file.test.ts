@@ -5,8 +5,8 @@ import { mkdtempSync, readFileSync, rmSync, statSync } from "node:fs";
 import { tmpdir, userInfo } from "node:os";
 import { join } from "node:path";
 import { expect, it, onTestFinished } from "vitest";
-import { scriptStatus } from "../../src/adapters/host/commands/command.js";
-import { receiveFile } from "../../src/adapters/host/receive-file.js";
+import { scriptStatus } from "../../src/adapters/host/commands/command.ts";
+import { receiveFile } from "../../src/adapters/host/receive-file.ts";
 
 function receive(sent: string) {
   const folder = mkdtempSync(join(tmpdir(), "quorate-receive-"));

@@ -1,14 +1,14 @@
 /** What `recover` advises when it refuses because members may have a quorum. */
 import { expect, test } from "vitest";
-import type { Diagnosed } from "../../src/engine/recovery/diagnosis.js";
-import { planRecovery, withCauses } from "../../src/jobs/recover/plan-recovery.js";
-import { byHand, quorate } from "../../src/base/errors/advice.js";
-import { generally } from "../../src/base/errors/instructions.js";
-import type { Cause } from "../../src/engine/observe/verdict.js";
-import { adoptedNodes } from "../fake/kubeadm/kubeadm-world.js";
-import { recover } from "../fake/kubeadm/repairs.js";
-import { killedIn } from "../fake/restoring.js";
-import { attempt } from "../fake/attempt.js";
+import type { Diagnosed } from "../../src/engine/recovery/diagnosis.ts";
+import { planRecovery, withCauses } from "../../src/jobs/recover/plan-recovery.ts";
+import { byHand, quorate } from "../../src/base/errors/advice.ts";
+import { generally } from "../../src/base/errors/instructions.ts";
+import type { Cause } from "../../src/engine/observe/verdict.ts";
+import { adoptedNodes } from "../fake/kubeadm/kubeadm-world.ts";
+import { recover } from "../fake/kubeadm/repairs.ts";
+import { killedIn } from "../fake/restoring.ts";
+import { attempt } from "../fake/attempt.ts";
 
 const alive: NonNullable<Diagnosed["diagnosis"]["objections"]>[number] = {
   code: "E_QUORUM_ALIVE",

@@ -2,12 +2,12 @@
 import { readdirSync, readFileSync, truncateSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterEach, expect, test } from "vitest";
-import type { Diagnosis } from "../../src/engine/diagnosis/diagnosis.js";
-import { said } from "../cli/quorate.js";
-import { compare, op } from "../etcd-client/client.js";
-import { onVersion } from "../support/matrix.js";
-import { harm } from "../truth/catalogue/harms.js";
-import { BrokenCluster, recover } from "./broken-cluster.js";
+import type { Diagnosis } from "../../src/engine/diagnosis/diagnosis.ts";
+import { said } from "../cli/quorate.ts";
+import { compare, op } from "../etcd-client/client.ts";
+import { onVersion } from "../support/matrix.ts";
+import { harm } from "../truth/catalogue/harms.ts";
+import { BrokenCluster, recover } from "./broken-cluster.ts";
 
 const all = ["etcd-0", "etcd-1", "etcd-2"];
 let cluster: BrokenCluster;

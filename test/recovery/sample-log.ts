@@ -1,8 +1,8 @@
 /** Small write-ahead logs. */
-import { crc32c } from "../../src/adapters/etcd/wal/crc32c.js";
-import { messageOf } from "../../src/adapters/etcd/wal/fields.js";
-import { framed } from "../../src/adapters/etcd/wal/frames.js";
-import { readLog } from "../../src/adapters/etcd/wal/read-log.js";
+import { crc32c } from "../../src/adapters/etcd/wal/crc32c.ts";
+import { messageOf } from "../../src/adapters/etcd/wal/fields.ts";
+import { framed } from "../../src/adapters/etcd/wal/frames.ts";
+import { readLog } from "../../src/adapters/etcd/wal/read-log.ts";
 
 type Written = readonly [type: bigint, data: Uint8Array];
 

@@ -2,10 +2,10 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
-import { said } from "../cli/quorate.js";
-import { freePorts } from "../support/free-ports.js";
-import { harm } from "../truth/catalogue/harms.js";
-import { BrokenCluster } from "./broken-cluster.js";
+import { said } from "../cli/quorate.ts";
+import { freePorts } from "../support/free-ports.ts";
+import { harm } from "../truth/catalogue/harms.ts";
+import { BrokenCluster } from "./broken-cluster.ts";
 
 const cluster = new BrokenCluster("3.4.23");
 afterAll(() => cluster.leave());

@@ -3,11 +3,11 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
-import type { Rehearsal } from "../../src/adapters/records/rehearsal.js";
-import { recordRehearsal } from "../../src/adapters/records/rehearsals.js";
-import { quorate } from "../cli/memory-terminal.js";
-import { demandDescribed } from "../cli/output.js";
-import { failed, passed } from "./stored.js";
+import type { Rehearsal } from "../../src/adapters/records/rehearsal.ts";
+import { recordRehearsal } from "../../src/adapters/records/rehearsals.ts";
+import { quorate } from "../cli/memory-terminal.ts";
+import { demandDescribed } from "../cli/output.ts";
+import { failed, passed } from "./stored.ts";
 
 let cwd: string;
 const records = (): string => join(cwd, ".quorate/shop");

@@ -1,13 +1,13 @@
 import { expect, test } from "vitest";
-import { foundMember } from "../../src/cluster-file/found-spec.js";
-import type { ScriptNote } from "../../src/cluster-file/start-script.js";
-import { foreseeScript } from "../../src/engine/observe/foresee-script.js";
-import { notesFor, notesToRecord } from "../../src/engine/observe/script-notes.js";
-import { readStart } from "../../src/jobs/connect/workload/read-start.js";
-import { container, pod } from "../containers/found.js";
-import { podsLayout } from "../repairs/containers/manifests.js";
-import { plainTraits } from "../repairs/generate.js";
-import { scriptOf, type Script } from "../repairs/start-scripts.js";
+import { foundMember } from "../../src/cluster-file/found-spec.ts";
+import type { ScriptNote } from "../../src/cluster-file/start-script.ts";
+import { foreseeScript } from "../../src/engine/observe/foresee-script.ts";
+import { notesFor, notesToRecord } from "../../src/engine/observe/script-notes.ts";
+import { readStart } from "../../src/jobs/connect/workload/read-start.ts";
+import { container, pod } from "../containers/found.ts";
+import { podsLayout } from "../repairs/containers/manifests.ts";
+import { plainTraits } from "../repairs/generate.ts";
+import { scriptOf, type Script } from "../repairs/start-scripts.ts";
 
 const member = foundMember(
   { name: "kv-0", clientUrl: "http://kv-0:2379", peerUrl: "http://kv-0:2380" },

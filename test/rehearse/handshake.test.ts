@@ -5,11 +5,11 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { createServer } from "node:tls";
 import { afterAll, expect, onTestFinished, test } from "vitest";
-import { parseAddress } from "../../src/adapters/etcd/transport/address.js";
-import { dial } from "../../src/adapters/etcd/transport/dial.js";
-import { withOtherNames } from "../../src/jobs/connect/machines/other-names.js";
-import { refusalOf, type Handshake } from "../../src/jobs/run/preflight/try-handshake.js";
-import { testAuthority } from "../support/test-certificates.js";
+import { parseAddress } from "../../src/adapters/etcd/transport/address.ts";
+import { dial } from "../../src/adapters/etcd/transport/dial.ts";
+import { withOtherNames } from "../../src/jobs/connect/machines/other-names.ts";
+import { refusalOf, type Handshake } from "../../src/jobs/run/preflight/try-handshake.ts";
+import { testAuthority } from "../support/test-certificates.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "quorate-handshake-"));
 afterAll(() => rmSync(folder, { recursive: true }));

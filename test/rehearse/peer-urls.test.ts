@@ -1,13 +1,13 @@
 import { expect, test } from "vitest";
-import { statusIn } from "../../src/adapters/etcd/member-state.js";
-import { StatusResponse } from "../../src/adapters/etcd/proto/rpc.js";
-import { specOfWorkload } from "../../src/cluster-file/workload-spec.js";
-import type { ServingEndpoint } from "../../src/engine/observe/observation.js";
-import { runTrials } from "../../src/jobs/run/preflight/trial.js";
-import { peerUrlTrials } from "../../src/jobs/run/preflight/try-plan.js";
-import { connectionOf } from "../../src/jobs/connect/workload/connection.js";
-import { readStart, type ContainerStart } from "../../src/jobs/connect/workload/read-start.js";
-import { memberFlags, pod } from "../containers/found.js";
+import { statusIn } from "../../src/adapters/etcd/member-state.ts";
+import { StatusResponse } from "../../src/adapters/etcd/proto/rpc.ts";
+import { specOfWorkload } from "../../src/cluster-file/workload-spec.ts";
+import type { ServingEndpoint } from "../../src/engine/observe/observation.ts";
+import { runTrials } from "../../src/jobs/run/preflight/trial.ts";
+import { peerUrlTrials } from "../../src/jobs/run/preflight/try-plan.ts";
+import { connectionOf } from "../../src/jobs/connect/workload/connection.ts";
+import { readStart, type ContainerStart } from "../../src/jobs/connect/workload/read-start.ts";
+import { memberFlags, pod } from "../containers/found.ts";
 
 const startOf = (name: string): Promise<ContainerStart> =>
   readStart(pod(name, { command: memberFlags(name, ["a", "b"]) }));

@@ -3,10 +3,10 @@ import { execFileSync, spawnSync } from "node:child_process";
 import { join } from "node:path";
 import { existsSync, mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { op } from "../../src/adapters/etcd/keys/txn.js";
-import { open } from "../../src/index.js";
-import { said } from "../cli/quorate.js";
-import { DatabaseCluster } from "../maintenance/database-cluster.js";
+import { op } from "../../src/adapters/etcd/keys/txn.ts";
+import { open } from "../../src/index.ts";
+import { said } from "../cli/quorate.ts";
+import { DatabaseCluster } from "../maintenance/database-cluster.ts";
 
 const cluster = new DatabaseCluster("3.6.16");
 const opened = () => open(join(cluster.folder, "cluster.yaml"));

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { lackOfRoom } from "../../src/jobs/run/preflight/room-to-stage.js";
-import { sampleSpec } from "../fake/sample-spec.js";
+import { lackOfRoom } from "../../src/jobs/run/preflight/room-to-stage.ts";
+import { sampleSpec } from "../fake/sample-spec.ts";
 
 const mebibyte = 2 ** 20;
 

@@ -1,5 +1,5 @@
 /** Rehearsals as they are stored. */
-import type { Rehearsal } from "../../src/adapters/records/rehearsal.js";
+import type { Rehearsal } from "../../src/adapters/records/rehearsal.ts";
 
 export const passed = (changes: Partial<Rehearsal> = {}): Rehearsal => ({
   repair: "restore",

@@ -1,13 +1,13 @@
 /** What a rehearsal plans from the supposed loss, and asks of the members that serve. */
 import { describe, expect, test } from "vitest";
-import { EtcdError } from "../../src/adapters/etcd/cluster.js";
-import { surveyDatabase } from "../../src/jobs/run/survey/survey-database.js";
-import { planOf, survey } from "../../src/jobs/run/survey/survey.js";
-import { runTrials } from "../../src/jobs/run/preflight/trial.js";
-import { lossTrials } from "../../src/jobs/rehearse/try-loss.js";
-import { waitTrials } from "../../src/jobs/rehearse/try-waits.js";
-import { adoptedNodes } from "../fake/kubeadm/kubeadm-world.js";
-import { restoring, running, type CountingWorld } from "../fake/restoring.js";
+import { EtcdError } from "../../src/adapters/etcd/cluster.ts";
+import { surveyDatabase } from "../../src/jobs/run/survey/survey-database.ts";
+import { planOf, survey } from "../../src/jobs/run/survey/survey.ts";
+import { runTrials } from "../../src/jobs/run/preflight/trial.ts";
+import { lossTrials } from "../../src/jobs/rehearse/try-loss.ts";
+import { waitTrials } from "../../src/jobs/rehearse/try-waits.ts";
+import { adoptedNodes } from "../fake/kubeadm/kubeadm-world.ts";
+import { restoring, running, type CountingWorld } from "../fake/restoring.ts";
 
 /** @param rebuild the member; without one, the repair is a restore */
 async function plannedIn(world: CountingWorld, rebuild?: string) {

@@ -1,8 +1,8 @@
 import { spawnSync } from "node:child_process";
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
-import { traceStart } from "../../src/engine/observe/shell/trace.js";
-import { readScripts, startBehindScript } from "../../src/engine/observe/start-script.js";
+import { traceStart } from "../../src/engine/observe/shell/trace.ts";
+import { readScripts, startBehindScript } from "../../src/engine/observe/start-script.ts";
 
 const inShell = (script: string, environment = {}) => ({ arguments: ["sh", "-c", script], environment });
 const traced = (script: string) => traceStart(inShell(script)).commands.map((one) => one.arguments.join(" "));

@@ -1,8 +1,8 @@
 import { open } from "node:fs/promises";
 import { describe, expect, test } from "vitest";
-import { architecture, architectures, archOfExecutable, thisArch } from "../../src/adapters/release/arch.js";
-import { failure } from "./support/failure.js";
-import { tinyElf } from "./support/tiny-elf.js";
+import { architecture, architectures, archOfExecutable, thisArch } from "../../src/adapters/release/arch.ts";
+import { failure } from "./support/failure.ts";
+import { tinyElf } from "./support/tiny-elf.ts";
 
 describe("the architecture of an executable", () => {
   test.each(architectures.map(({ name }) => name))("%s is read from its ELF header", (name) => {

@@ -3,11 +3,11 @@ import { join } from "node:path";
 import { randomBytes } from "node:crypto";
 import { gzipSync } from "node:zlib";
 import { describe, expect, test } from "vitest";
-import { topFolder, unpackPackage, unpackTarball } from "../../src/adapters/release/archive.js";
-import { failure } from "./support/failure.js";
-import { freshFolder, putProgram } from "./support/folders.js";
-import { releaseTarball, tar, tarball, type Entry } from "./support/tarball.js";
-import { tinyBinary } from "./support/tiny-elf.js";
+import { topFolder, unpackPackage, unpackTarball } from "../../src/adapters/release/archive.ts";
+import { failure } from "./support/failure.ts";
+import { freshFolder, putProgram } from "./support/folders.ts";
+import { releaseTarball, tar, tarball, type Entry } from "./support/tarball.ts";
+import { tinyBinary } from "./support/tiny-elf.ts";
 
 const top = "etcd-v3.5.30-linux-amd64";
 const etcd: Entry = { path: `${top}/etcd`, body: tinyBinary("etcd", "3.5.30", "amd64") };

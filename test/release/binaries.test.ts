@@ -1,11 +1,11 @@
 import { chmod, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { thisArch } from "../../src/adapters/release/arch.js";
-import { provenBinaries, versionOf } from "../../src/adapters/release/binaries.js";
-import { failure } from "./support/failure.js";
-import { freshFolder, putBinaries, putProgram } from "./support/folders.js";
-import { tinyElf } from "./support/tiny-elf.js";
+import { thisArch } from "../../src/adapters/release/arch.ts";
+import { provenBinaries, versionOf } from "../../src/adapters/release/binaries.ts";
+import { failure } from "./support/failure.ts";
+import { freshFolder, putBinaries, putProgram } from "./support/folders.ts";
+import { tinyElf } from "./support/tiny-elf.ts";
 
 const foreign = thisArch() === "s390x" ? "amd64" : "s390x";
 

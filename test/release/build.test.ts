@@ -1,9 +1,9 @@
 import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { buildSource } from "../../src/adapters/release/sources/build.js";
-import { failure } from "./support/failure.js";
-import { freshFolder, putProgram } from "./support/folders.js";
+import { buildSource } from "../../src/adapters/release/sources/build.ts";
+import { failure } from "./support/failure.ts";
+import { freshFolder, putProgram } from "./support/folders.ts";
 
 /** A fake `go` program that logs its calls and then runs the script. */
 async function fakeGo(script: string): Promise<{ environment: NodeJS.ProcessEnv; log: string }> {

@@ -2,13 +2,13 @@ import { appendFile, chmod, mkdir, readdir, rm, utimes, writeFile } from "node:f
 import { randomUUID } from "node:crypto";
 import { basename, join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { thisArch } from "../../src/adapters/release/arch.js";
-import { provenBinaries } from "../../src/adapters/release/binaries.js";
-import { cachedVersions, findCached, keep, keyOf, newFolder } from "../../src/adapters/release/cache.js";
-import { cacheRoot } from "../../src/base/files/cache-root.js";
-import type { ReleaseFolder } from "../../src/adapters/release/release.js";
-import { failure } from "./support/failure.js";
-import { freshFolder, putBinaries } from "./support/folders.js";
+import { thisArch } from "../../src/adapters/release/arch.ts";
+import { provenBinaries } from "../../src/adapters/release/binaries.ts";
+import { cachedVersions, findCached, keep, keyOf, newFolder } from "../../src/adapters/release/cache.ts";
+import { cacheRoot } from "../../src/base/files/cache-root.ts";
+import type { ReleaseFolder } from "../../src/adapters/release/release.ts";
+import { failure } from "./support/failure.ts";
+import { freshFolder, putBinaries } from "./support/folders.ts";
 
 const arch = thisArch();
 

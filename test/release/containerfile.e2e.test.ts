@@ -4,8 +4,8 @@ import { mkdtempSync, readFileSync, rmSync, symlinkSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { etcdOnPath } from "../../src/adapters/release/on-path.js";
-import { etcdFolder } from "../support/etcd-binaries.js";
+import { etcdOnPath } from "../../src/adapters/release/on-path.ts";
+import { etcdFolder } from "../support/etcd-binaries.ts";
 
 const containerfile = readFileSync(new URL("../../Containerfile", import.meta.url), "utf8");
 const [, check = "false"] = /^RUN (.*)$/m.exec(containerfile.replaceAll("\\\n", "")) ?? [];

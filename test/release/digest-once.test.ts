@@ -5,7 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { afterAll, expect, test } from "vitest";
-import { digestOf } from "../../src/adapters/release/digest.js";
+import { digestOf } from "../../src/adapters/release/digest.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "quorate-digest-"));
 afterAll(() => rmSync(folder, { recursive: true }));

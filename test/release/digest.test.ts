@@ -1,9 +1,9 @@
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { digestOf, parseChecksums, requireDigest } from "../../src/adapters/release/digest.js";
-import { failure } from "./support/failure.js";
-import { freshFolder } from "./support/folders.js";
+import { digestOf, parseChecksums, requireDigest } from "../../src/adapters/release/digest.ts";
+import { failure } from "./support/failure.ts";
+import { freshFolder } from "./support/folders.ts";
 
 const abc = "ba7816bf8f01cfea414140de5dae2223b00361a396177a9cb410ff61f20015ad";
 

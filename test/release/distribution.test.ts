@@ -1,13 +1,13 @@
 import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { parseMadison, upstreamVersion } from "../../src/adapters/release/apt.js";
-import { thisArch } from "../../src/adapters/release/arch.js";
-import { distributionSource } from "../../src/adapters/release/sources/distribution.js";
-import type { Source } from "../../src/adapters/release/sources/source.js";
-import { failure } from "./support/failure.js";
-import { fakeApt, type FakeApt } from "./support/fake-apt.js";
-import { freshFolder } from "./support/folders.js";
+import { parseMadison, upstreamVersion } from "../../src/adapters/release/apt.ts";
+import { thisArch } from "../../src/adapters/release/arch.ts";
+import { distributionSource } from "../../src/adapters/release/sources/distribution.ts";
+import type { Source } from "../../src/adapters/release/sources/source.ts";
+import { failure } from "./support/failure.ts";
+import { fakeApt, type FakeApt } from "./support/fake-apt.ts";
+import { freshFolder } from "./support/folders.ts";
 
 const arch = thisArch();
 const foreign = arch === "s390x" ? "arm64" : "s390x";

@@ -2,11 +2,11 @@ import { randomBytes } from "node:crypto";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { describe, expect, onTestFinished, test } from "vitest";
-import { downloadTo, fetchText, reach } from "../../src/adapters/release/download.js";
-import { failure } from "./support/failure.js";
-import { freshFolder } from "./support/folders.js";
-import { openSite, serve, type Site } from "./support/site.js";
-import { unresponsivePort } from "./support/unresponsive-port.js";
+import { downloadTo, fetchText, reach } from "../../src/adapters/release/download.ts";
+import { failure } from "./support/failure.ts";
+import { freshFolder } from "./support/folders.ts";
+import { openSite, serve, type Site } from "./support/site.ts";
+import { unresponsivePort } from "./support/unresponsive-port.ts";
 
 const body = randomBytes(300_000);
 const limits = { bytes: 1 << 20, stall: 10_000, attempts: 4 };

@@ -3,9 +3,9 @@ import { execFileSync } from "node:child_process";
 import { stat } from "node:fs/promises";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { reach } from "../../src/adapters/release/download.js";
-import { failure } from "./support/failure.js";
-import { arch, open, versions } from "./support/real-release.js";
+import { reach } from "../../src/adapters/release/download.ts";
+import { failure } from "./support/failure.ts";
+import { arch, open, versions } from "./support/real-release.ts";
 
 /** The archives of this machine's apt. */
 function aptSites(): string[] {

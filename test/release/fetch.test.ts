@@ -1,17 +1,17 @@
 import { readdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { thisArch } from "../../src/adapters/release/arch.js";
-import { cachedVersions } from "../../src/adapters/release/cache.js";
-import { fetchRelease } from "../../src/adapters/release/fetch.js";
-import { openRelease } from "../../src/adapters/release/open-release.js";
-import type { ReleaseFolder } from "../../src/adapters/release/release.js";
-import type { Place } from "../../src/adapters/release/sources/source.js";
-import { errorLines } from "../../src/render/error-text.js";
-import { plain } from "../../src/render/style.js";
-import { failure } from "./support/failure.js";
-import { brokenSource, fakeSource } from "./support/fake-source.js";
-import { freshFolder, putBinaries } from "./support/folders.js";
+import { thisArch } from "../../src/adapters/release/arch.ts";
+import { cachedVersions } from "../../src/adapters/release/cache.ts";
+import { fetchRelease } from "../../src/adapters/release/fetch.ts";
+import { openRelease } from "../../src/adapters/release/open-release.ts";
+import type { ReleaseFolder } from "../../src/adapters/release/release.ts";
+import type { Place } from "../../src/adapters/release/sources/source.ts";
+import { errorLines } from "../../src/render/error-text.ts";
+import { plain } from "../../src/render/style.ts";
+import { failure } from "./support/failure.ts";
+import { brokenSource, fakeSource } from "./support/fake-source.ts";
+import { freshFolder, putBinaries } from "./support/folders.ts";
 
 const arch = thisArch();
 const silent = (): void => undefined;

@@ -3,12 +3,12 @@ import { execFileSync } from "node:child_process";
 import { chmodSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from "vitest";
-import { thisArch } from "../../src/adapters/release/arch.js";
-import { cachedVersions } from "../../src/adapters/release/cache.js";
-import { etcdForProof } from "../../src/adapters/release/for-proof.js";
-import { usualRelease } from "../../src/cluster-file/resolve/resolve.js";
-import { testFolder } from "../backup/stores.js";
-import { openSite } from "./support/site.js";
+import { thisArch } from "../../src/adapters/release/arch.ts";
+import { cachedVersions } from "../../src/adapters/release/cache.ts";
+import { etcdForProof } from "../../src/adapters/release/for-proof.ts";
+import { usualRelease } from "../../src/cluster-file/resolve/resolve.ts";
+import { testFolder } from "../backup/stores.ts";
+import { openSite } from "./support/site.ts";
 
 beforeEach(() => void vi.spyOn(process, "platform", "get").mockReturnValue("darwin"));
 afterEach(() => void vi.restoreAllMocks());

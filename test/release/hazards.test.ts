@@ -6,8 +6,8 @@ import {
   hazardsOf,
   notAcceptable,
   type Occasion,
-} from "../../src/base/versions/hazards.js";
-import { compareVersions } from "../../src/base/versions/versions.js";
+} from "../../src/base/versions/hazards.ts";
+import { compareVersions } from "../../src/base/versions/versions.ts";
 
 const ids = (occasion: Occasion): string[] => hazardsOf(occasion).map(({ id }) => id);
 

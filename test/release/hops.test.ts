@@ -1,8 +1,8 @@
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { hopsBetween, targetOf, type Hops, type HopRefusal, type UpgradeHop } from "../../src/base/versions/hops.js";
-import { minorsApart } from "../../src/base/versions/versions.js";
-import { law } from "../properties/law.js";
+import { hopsBetween, targetOf, type Hops, type HopRefusal, type UpgradeHop } from "../../src/base/versions/hops.ts";
+import { minorsApart } from "../../src/base/versions/versions.ts";
+import { law } from "../properties/law.ts";
 
 const offered = ["3.4.23", "3.4.45", "3.5.16", "3.5.30", "3.5.33", "3.6.4", "3.6.10", "3.6.16", "3.7.0", "3.7.1"];
 const debian = ["3.4.23", "3.5.16", "3.5.30"];

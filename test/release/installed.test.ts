@@ -1,12 +1,12 @@
 /** The etcd on PATH, where no other source has its version. */
 import { expect, test } from "vitest";
-import { thisArch } from "../../src/adapters/release/arch.js";
-import { fetchRelease } from "../../src/adapters/release/fetch.js";
-import { installedSource } from "../../src/adapters/release/sources/installed.js";
-import { usualRelease } from "../../src/cluster-file/resolve/resolve.js";
-import { releaseForTrials } from "../../src/world/open-scratch-etcd.js";
-import { sampleSpec } from "../fake/sample-spec.js";
-import { freshFolder, putBinaries } from "./support/folders.js";
+import { thisArch } from "../../src/adapters/release/arch.ts";
+import { fetchRelease } from "../../src/adapters/release/fetch.ts";
+import { installedSource } from "../../src/adapters/release/sources/installed.ts";
+import { usualRelease } from "../../src/cluster-file/resolve/resolve.ts";
+import { releaseForTrials } from "../../src/world/open-scratch-etcd.ts";
+import { sampleSpec } from "../fake/sample-spec.ts";
+import { freshFolder, putBinaries } from "./support/folders.ts";
 
 async function fetchWithPath(version: string): ReturnType<typeof fetchRelease> {
   const folders = [await putBinaries(await freshFolder(), "3.6.16"), await putBinaries(await freshFolder(), "3.5.30")];

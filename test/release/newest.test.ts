@@ -1,13 +1,13 @@
 import { mkdir } from "node:fs/promises";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { newestRelease, offeredVersions } from "../../src/adapters/release/fetch.js";
-import { parseSpec } from "../../src/cluster-file/load.js";
-import { attempt } from "../fake/attempt.js";
-import { FakeWorld } from "../fake/fake-world.js";
-import { failure } from "./support/failure.js";
-import { brokenSource, fakeSource } from "./support/fake-source.js";
-import { freshFolder } from "./support/folders.js";
+import { newestRelease, offeredVersions } from "../../src/adapters/release/fetch.ts";
+import { parseSpec } from "../../src/cluster-file/load.ts";
+import { attempt } from "../fake/attempt.ts";
+import { FakeWorld } from "../fake/fake-world.ts";
+import { failure } from "./support/failure.ts";
+import { brokenSource, fakeSource } from "./support/fake-source.ts";
+import { freshFolder } from "./support/folders.ts";
 
 describe("the newest release", () => {
   test("comes from the first source that offers an acceptable one", async () => {

@@ -1,14 +1,14 @@
 import { readdir } from "node:fs/promises";
 import { createHash } from "node:crypto";
 import { describe, expect, onTestFinished, test } from "vitest";
-import { thisArch } from "../../src/adapters/release/arch.js";
-import { knownReleases } from "../../src/adapters/release/catalogue.js";
-import { officialSource } from "../../src/adapters/release/sources/official.js";
-import type { Source } from "../../src/adapters/release/sources/source.js";
-import { failure } from "./support/failure.js";
-import { freshFolder } from "./support/folders.js";
-import { openSite, type Site } from "./support/site.js";
-import { releaseTarball } from "./support/tarball.js";
+import { thisArch } from "../../src/adapters/release/arch.ts";
+import { knownReleases } from "../../src/adapters/release/catalogue.ts";
+import { officialSource } from "../../src/adapters/release/sources/official.ts";
+import type { Source } from "../../src/adapters/release/sources/source.ts";
+import { failure } from "./support/failure.ts";
+import { freshFolder } from "./support/folders.ts";
+import { openSite, type Site } from "./support/site.ts";
+import { releaseTarball } from "./support/tarball.ts";
 
 const arch = thisArch();
 const version = "3.5.30";

@@ -7,7 +7,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
-import { until } from "../support/until.js";
+import { until } from "../support/until.ts";
 
 const loader = new URL("../support/typescript-loader.mjs", import.meta.url).href;
 const program = fileURLToPath(new URL("support/tool-process.ts", import.meta.url));

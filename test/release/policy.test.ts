@@ -1,9 +1,9 @@
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { newestKnownLine, versionRules } from "../../src/base/versions/known-versions.js";
-import { choose, judgeVersion, requireAllowed } from "../../src/base/versions/policy.js";
-import { compareVersions, isExactVersion, lineOf } from "../../src/base/versions/versions.js";
-import { failure } from "./support/failure.js";
+import { newestKnownLine, versionRules } from "../../src/base/versions/known-versions.ts";
+import { choose, judgeVersion, requireAllowed } from "../../src/base/versions/policy.ts";
+import { compareVersions, isExactVersion, lineOf } from "../../src/base/versions/versions.ts";
+import { failure } from "./support/failure.ts";
 
 const ids = (version: string, arch?: string): string[] =>
   judgeVersion(version, arch).reasons.map((reason) => reason.id);

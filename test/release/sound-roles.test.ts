@@ -1,9 +1,9 @@
 /** Which source's version a new cluster gets, where the roles of some versions do not hold. */
 import { expect, test } from "vitest";
-import { newestRelease } from "../../src/adapters/release/fetch.js";
-import type { Source } from "../../src/adapters/release/sources/source.js";
-import { QuorateError } from "../../src/base/errors/errors.js";
-import { weakRolesOf } from "../../src/base/versions/weak-roles.js";
+import { newestRelease } from "../../src/adapters/release/fetch.ts";
+import type { Source } from "../../src/adapters/release/sources/source.ts";
+import { QuorateError } from "../../src/base/errors/errors.ts";
+import { weakRolesOf } from "../../src/base/versions/weak-roles.ts";
 
 const source = (name: Source["name"], versions?: readonly string[]): Source => ({
   name,

@@ -3,11 +3,11 @@ import { execFileSync } from "node:child_process";
 import { cp, mkdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { describe, expect, onTestFinished, test } from "vitest";
-import { etcdFolder, testedVersions } from "../support/etcd-binaries.js";
-import { failure } from "./support/failure.js";
-import { freshFolder } from "./support/folders.js";
-import { arch, open, versions } from "./support/real-release.js";
-import { openSite } from "./support/site.js";
+import { etcdFolder, testedVersions } from "../support/etcd-binaries.ts";
+import { failure } from "./support/failure.ts";
+import { freshFolder } from "./support/folders.ts";
+import { arch, open, versions } from "./support/real-release.ts";
+import { openSite } from "./support/site.ts";
 
 /** A release archive of the real binaries, made by the system's tar. */
 async function realTarball(version: string): Promise<Buffer> {

@@ -1,11 +1,11 @@
 import { chmod, mkdir, readdir, rename, symlink, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { thisArch } from "../../src/adapters/release/arch.js";
-import { suppliedSource } from "../../src/adapters/release/sources/supplied.js";
-import { failure } from "./support/failure.js";
-import { freshFolder, putBinaries } from "./support/folders.js";
-import { releaseTarball } from "./support/tarball.js";
+import { thisArch } from "../../src/adapters/release/arch.ts";
+import { suppliedSource } from "../../src/adapters/release/sources/supplied.ts";
+import { failure } from "./support/failure.ts";
+import { freshFolder, putBinaries } from "./support/folders.ts";
+import { releaseTarball } from "./support/tarball.ts";
 
 const arch = thisArch();
 const other = arch === "amd64" ? "arm64" : "amd64";

@@ -4,8 +4,8 @@ import { join } from "node:path";
 import { existsSync, mkdtempSync, rmSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
-import { runTool, troubleOf } from "../../src/adapters/release/tool.js";
-import { until } from "../support/until.js";
+import { runTool, troubleOf } from "../../src/adapters/release/tool.ts";
+import { until } from "../support/until.ts";
 
 const environment = { PATH: "/usr/bin:/bin" };
 

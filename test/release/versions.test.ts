@@ -6,8 +6,8 @@ import {
   lineOf,
   newestFirst,
   parseVersion,
-} from "../../src/base/versions/versions.js";
-import { failure } from "./support/failure.js";
+} from "../../src/base/versions/versions.ts";
+import { failure } from "./support/failure.ts";
 
 const version = fc.tuple(fc.nat(20), fc.nat(20), fc.nat(99)).map((parts) => parts.join("."));
 

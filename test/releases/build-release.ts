@@ -6,7 +6,7 @@ import { cp, mkdir, mkdtemp, readdir, rename, rm, symlink } from "node:fs/promis
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { testCache } from "../../scripts/test-cache.mjs";
-import { project as checkout } from "../lab/folders.js";
+import { project as checkout } from "../lab/folders.ts";
 
 const run = promisify(execFile);
 

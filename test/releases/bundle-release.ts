@@ -4,7 +4,7 @@ import { existsSync } from "node:fs";
 import { mkdtemp, rename, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { promisify } from "node:util";
-import { project } from "../lab/folders.js";
+import { project } from "../lab/folders.ts";
 
 /** The script that starts the release's command line: the bundle, if there is one. */
 export function quickMain(folder: string): string {

@@ -1,6 +1,6 @@
 /** Runs the tests of `suites` for the last release, or for each one before it. */
 import { describe } from "vitest";
-import { releases, type Release } from "./releases.js";
+import { releases, type Release } from "./releases.ts";
 
 /** Declares the tests of one release. */
 export type Suite = (release: Release) => void;

@@ -1,8 +1,8 @@
 /** The pins, copies, predecessors, notes and extra backups of the earlier releases. */
 import { beforeAll } from "vitest";
-import { ofEarlierReleases } from "./each-release.js";
-import { buildReleases } from "./releases.js";
-import { catalogueOf, extraBackupsOf } from "./suites/catalogue.js";
+import { ofEarlierReleases } from "./each-release.ts";
+import { buildReleases } from "./releases.ts";
+import { catalogueOf, extraBackupsOf } from "./suites/catalogue.ts";
 
 beforeAll(() => buildReleases());
 

@@ -1,9 +1,9 @@
 /** The exported and listed clients, and the requests for a CA, of the earlier releases. */
 import { beforeAll } from "vitest";
-import { ofEarlierReleases } from "./each-release.js";
-import { buildReleases } from "./releases.js";
-import { exportedClientsOf, listedClientsOf } from "./suites/clients.js";
-import { requestsOf } from "./suites/requests.js";
+import { ofEarlierReleases } from "./each-release.ts";
+import { buildReleases } from "./releases.ts";
+import { exportedClientsOf, listedClientsOf } from "./suites/clients.ts";
+import { requestsOf } from "./suites/requests.ts";
 
 beforeAll(() => buildReleases());
 

@@ -1,8 +1,8 @@
 /** The running cluster of the earlier releases. */
 import { beforeAll } from "vitest";
-import { ofEarlierReleases } from "./each-release.js";
-import { buildReleases } from "./releases.js";
-import { clusterOf } from "./suites/clusters.js";
+import { ofEarlierReleases } from "./each-release.ts";
+import { buildReleases } from "./releases.ts";
+import { clusterOf } from "./suites/clusters.ts";
 
 beforeAll(() => buildReleases());
 

@@ -1,8 +1,8 @@
 /** Connection files, bundles and the rarer parts of backups of the earlier releases. */
 import { beforeAll } from "vitest";
-import { ofEarlierReleases } from "./each-release.js";
-import { buildReleases } from "./releases.js";
-import { laterFormatsOf } from "./suites/later-formats.js";
+import { ofEarlierReleases } from "./each-release.ts";
+import { buildReleases } from "./releases.ts";
+import { laterFormatsOf } from "./suites/later-formats.ts";
 
 beforeAll(() => buildReleases());
 

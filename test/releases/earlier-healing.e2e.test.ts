@@ -1,8 +1,8 @@
 /** The records of healing of the earlier releases. */
 import { beforeAll } from "vitest";
-import { ofEarlierReleases } from "./each-release.js";
-import { buildReleases } from "./releases.js";
-import { healingOf } from "./suites/healing.js";
+import { ofEarlierReleases } from "./each-release.ts";
+import { buildReleases } from "./releases.ts";
+import { healingOf } from "./suites/healing.ts";
 
 beforeAll(() => buildReleases());
 

@@ -1,8 +1,8 @@
 /** The rehearsals, drills and saved histories of the earlier releases. */
 import { beforeAll } from "vitest";
-import { ofEarlierReleases } from "./each-release.js";
-import { buildReleases } from "./releases.js";
-import { historiesOf } from "./suites/histories.js";
+import { ofEarlierReleases } from "./each-release.ts";
+import { buildReleases } from "./releases.ts";
+import { historiesOf } from "./suites/histories.ts";
 
 beforeAll(() => buildReleases());
 

@@ -1,10 +1,10 @@
 /** Codes, output and units of the earlier releases. */
 import { beforeAll } from "vitest";
-import { ofEarlierReleases } from "./each-release.js";
-import { buildReleases } from "./releases.js";
-import { interfaceOf, outputOf } from "./suites/interface.js";
-import { recordKindsOf } from "./suites/record-kinds.js";
-import { unitsOf } from "./suites/units.js";
+import { ofEarlierReleases } from "./each-release.ts";
+import { buildReleases } from "./releases.ts";
+import { interfaceOf, outputOf } from "./suites/interface.ts";
+import { recordKindsOf } from "./suites/record-kinds.ts";
+import { unitsOf } from "./suites/units.ts";
 
 beforeAll(() => buildReleases());
 

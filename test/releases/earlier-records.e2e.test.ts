@@ -1,8 +1,8 @@
 /** The records of drills, of a CA's rotation and of unexpected members of the earlier releases. */
 import { beforeAll } from "vitest";
-import { ofEarlierReleases } from "./each-release.js";
-import { buildReleases } from "./releases.js";
-import { recordsOf } from "./suites/records.js";
+import { ofEarlierReleases } from "./each-release.ts";
+import { buildReleases } from "./releases.ts";
+import { recordsOf } from "./suites/records.ts";
 
 beforeAll(() => buildReleases());
 

@@ -1,8 +1,8 @@
 /** The records of stops, and the note of the last backup, of the earlier releases. */
 import { beforeAll } from "vitest";
-import { ofEarlierReleases } from "./each-release.js";
-import { buildReleases } from "./releases.js";
-import { lastBackupOf, stopsOf } from "./suites/stops-and-notes.js";
+import { ofEarlierReleases } from "./each-release.ts";
+import { buildReleases } from "./releases.ts";
+import { lastBackupOf, stopsOf } from "./suites/stops-and-notes.ts";
 
 beforeAll(() => buildReleases());
 

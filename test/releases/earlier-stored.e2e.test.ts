@@ -1,8 +1,8 @@
 /** Backups, archives and unfinished work of the earlier releases. */
 import { beforeAll } from "vitest";
-import { ofEarlierReleases } from "./each-release.js";
-import { buildReleases } from "./releases.js";
-import { storedBy } from "./suites/stored.js";
+import { ofEarlierReleases } from "./each-release.ts";
+import { buildReleases } from "./releases.ts";
+import { storedBy } from "./suites/stored.ts";
 
 beforeAll(() => buildReleases());
 

@@ -1,8 +1,8 @@
 /** The pins, copies, predecessors, notes and extra backups of the last release. */
 import { beforeAll } from "vitest";
-import { ofLastRelease } from "./each-release.js";
-import { buildLastRelease } from "./releases.js";
-import { catalogueOf, extraBackupsOf } from "./suites/catalogue.js";
+import { ofLastRelease } from "./each-release.ts";
+import { buildLastRelease } from "./releases.ts";
+import { catalogueOf, extraBackupsOf } from "./suites/catalogue.ts";
 
 beforeAll(() => buildLastRelease());
 

@@ -1,9 +1,9 @@
 /** The exported and listed clients, and the requests for a CA, of the last release. */
 import { beforeAll } from "vitest";
-import { ofLastRelease } from "./each-release.js";
-import { buildLastRelease } from "./releases.js";
-import { exportedClientsOf, listedClientsOf } from "./suites/clients.js";
-import { requestsOf } from "./suites/requests.js";
+import { ofLastRelease } from "./each-release.ts";
+import { buildLastRelease } from "./releases.ts";
+import { exportedClientsOf, listedClientsOf } from "./suites/clients.ts";
+import { requestsOf } from "./suites/requests.ts";
 
 beforeAll(() => buildLastRelease());
 

@@ -1,8 +1,8 @@
 /** The running cluster of the last release. */
 import { beforeAll } from "vitest";
-import { ofLastRelease } from "./each-release.js";
-import { buildLastRelease } from "./releases.js";
-import { clusterOf } from "./suites/clusters.js";
+import { ofLastRelease } from "./each-release.ts";
+import { buildLastRelease } from "./releases.ts";
+import { clusterOf } from "./suites/clusters.ts";
 
 beforeAll(() => buildLastRelease());
 

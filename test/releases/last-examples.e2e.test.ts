@@ -1,7 +1,7 @@
 /** The examples of the last release's manual, on today's build. */
 import { beforeAll, expect, it } from "vitest";
-import { examplesIn, examplesOf } from "../library/examples.js";
-import { buildLastRelease, checkout, importBuilt, releases } from "./releases.js";
+import { examplesIn, examplesOf } from "../library/examples.ts";
+import { buildLastRelease, checkout, importBuilt, releases } from "./releases.ts";
 
 const { folder } = releases.at(-1)!;
 

@@ -1,8 +1,8 @@
 /** Connection files, bundles and the rarer parts of backups of the last release. */
 import { beforeAll } from "vitest";
-import { ofLastRelease } from "./each-release.js";
-import { buildLastRelease } from "./releases.js";
-import { laterFormatsOf } from "./suites/later-formats.js";
+import { ofLastRelease } from "./each-release.ts";
+import { buildLastRelease } from "./releases.ts";
+import { laterFormatsOf } from "./suites/later-formats.ts";
 
 beforeAll(() => buildLastRelease());
 

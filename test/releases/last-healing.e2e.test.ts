@@ -1,8 +1,8 @@
 /** The records of healing of the last release. */
 import { beforeAll } from "vitest";
-import { ofLastRelease } from "./each-release.js";
-import { buildLastRelease } from "./releases.js";
-import { healingOf } from "./suites/healing.js";
+import { ofLastRelease } from "./each-release.ts";
+import { buildLastRelease } from "./releases.ts";
+import { healingOf } from "./suites/healing.ts";
 
 beforeAll(() => buildLastRelease());
 

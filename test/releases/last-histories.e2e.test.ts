@@ -1,8 +1,8 @@
 /** The rehearsals, drills and saved histories of the last release. */
 import { beforeAll } from "vitest";
-import { ofLastRelease } from "./each-release.js";
-import { buildLastRelease } from "./releases.js";
-import { historiesOf } from "./suites/histories.js";
+import { ofLastRelease } from "./each-release.ts";
+import { buildLastRelease } from "./releases.ts";
+import { historiesOf } from "./suites/histories.ts";
 
 beforeAll(() => buildLastRelease());
 

@@ -1,10 +1,10 @@
 /** Commands, output and units of the last release. */
 import { beforeAll } from "vitest";
-import { ofLastRelease } from "./each-release.js";
-import { buildLastRelease } from "./releases.js";
-import { flagsOf, interfaceOf, outputOf } from "./suites/interface.js";
-import { recordKindsOf } from "./suites/record-kinds.js";
-import { unitsOf } from "./suites/units.js";
+import { ofLastRelease } from "./each-release.ts";
+import { buildLastRelease } from "./releases.ts";
+import { flagsOf, interfaceOf, outputOf } from "./suites/interface.ts";
+import { recordKindsOf } from "./suites/record-kinds.ts";
+import { unitsOf } from "./suites/units.ts";
 
 beforeAll(() => buildLastRelease());
 

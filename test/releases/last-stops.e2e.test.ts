@@ -1,8 +1,8 @@
 /** The records of stops, and the note of the last backup, of the last release. */
 import { beforeAll } from "vitest";
-import { ofLastRelease } from "./each-release.js";
-import { buildLastRelease } from "./releases.js";
-import { lastBackupOf, stopsOf } from "./suites/stops-and-notes.js";
+import { ofLastRelease } from "./each-release.ts";
+import { buildLastRelease } from "./releases.ts";
+import { lastBackupOf, stopsOf } from "./suites/stops-and-notes.ts";
 
 beforeAll(() => buildLastRelease());
 

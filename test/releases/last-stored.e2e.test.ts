@@ -1,8 +1,8 @@
 /** Backups, archives and unfinished work of the last release. */
 import { beforeAll } from "vitest";
-import { ofLastRelease } from "./each-release.js";
-import { buildLastRelease } from "./releases.js";
-import { storedBy } from "./suites/stored.js";
+import { ofLastRelease } from "./each-release.ts";
+import { buildLastRelease } from "./releases.ts";
+import { storedBy } from "./suites/stored.ts";
 
 beforeAll(() => buildLastRelease());
 

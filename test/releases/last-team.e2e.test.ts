@@ -1,8 +1,8 @@
 /** The shared records, personal exports and encrypted snapshots of the last release. */
 import { beforeAll } from "vitest";
-import { ofLastRelease } from "./each-release.js";
-import { buildLastRelease } from "./releases.js";
-import { teamRecordsOf } from "./suites/team-records.js";
+import { ofLastRelease } from "./each-release.ts";
+import { buildLastRelease } from "./releases.ts";
+import { teamRecordsOf } from "./suites/team-records.ts";
 
 beforeAll(() => buildLastRelease());
 

@@ -3,11 +3,11 @@ import { execFileSync } from "node:child_process";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { beforeAll, expect, it } from "vitest";
-import { changePin } from "../../src/jobs/backup/pin-backup.js";
-import { putBackup, storeWith } from "../backup/stores.js";
-import { quickMain } from "./bundle-release.js";
-import { ofRelease } from "./each-release.js";
-import { buildReleases, releasedCommits } from "./releases.js";
+import { changePin } from "../../src/jobs/backup/pin-backup.ts";
+import { putBackup, storeWith } from "../backup/stores.ts";
+import { quickMain } from "./bundle-release.ts";
+import { ofRelease } from "./each-release.ts";
+import { buildReleases, releasedCommits } from "./releases.ts";
 
 ofRelease("5bd26f2", (release) => {
   beforeAll(() => buildReleases(releasedCommits.filter((commit) => commit.startsWith(release.name))));

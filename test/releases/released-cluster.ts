@@ -2,13 +2,13 @@
 import { execFile } from "node:child_process";
 import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { said, type Ended } from "../cli/quorate.js";
-import { BrokenCluster } from "../recovery/broken-cluster.js";
-import { etcdFolder } from "../support/etcd-binaries.js";
-import { freePorts } from "../support/free-ports.js";
-import { startServe } from "../web/served.js";
-import { quickMain } from "./bundle-release.js";
-import { checkout, type Release } from "./releases.js";
+import { said, type Ended } from "../cli/quorate.ts";
+import { BrokenCluster } from "../recovery/broken-cluster.ts";
+import { etcdFolder } from "../support/etcd-binaries.ts";
+import { freePorts } from "../support/free-ports.ts";
+import { startServe } from "../web/served.ts";
+import { quickMain } from "./bundle-release.ts";
+import { checkout, type Release } from "./releases.ts";
 
 export class ReleasedCluster extends BrokenCluster {
   readonly #release: Release;

@@ -1,10 +1,10 @@
 /** A host with one member in a unit that somebody wrote by hand. It has both a release and today's build. */
 import { join } from "node:path";
 import { afterAll, beforeAll, beforeEach } from "vitest";
-import { must, type Ended } from "../lab/execute.js";
-import { createLab, tutorialHosts, type Lab } from "../lab/lab.js";
-import { OnTheHost, programs, shred } from "../lab/on-the-host.js";
-import type { Release } from "./releases.js";
+import { must, type Ended } from "../lab/execute.ts";
+import { createLab, tutorialHosts, type Lab } from "../lab/lab.ts";
+import { OnTheHost, programs, shred } from "../lab/on-the-host.ts";
+import type { Release } from "./releases.ts";
 
 export const fix = "doctor --sample 0.5 --fix --yes --name etcd";
 

@@ -3,8 +3,8 @@ import { existsSync } from "node:fs";
 import { createRequire } from "node:module";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { buildRelease, releaseFolder } from "./build-release.js";
-import { bundleRelease } from "./bundle-release.js";
+import { buildRelease, releaseFolder } from "./build-release.ts";
+import { bundleRelease } from "./bundle-release.ts";
 
 /** Oldest first. Every release adds a line. */
 export const releasedCommits = [

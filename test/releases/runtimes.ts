@@ -1,7 +1,7 @@
 /** The runtimes in which a release repairs a member on a volume. */
-import { createDockerLab } from "../lab/by-docker.js";
-import { createPodsLab } from "../lab/by-pods.js";
-import type { Runtime } from "./suites/volumes.js";
+import { createDockerLab } from "../lab/by-docker.ts";
+import { createPodsLab } from "../lab/by-pods.ts";
+import type { Runtime } from "./suites/volumes.ts";
 
 export async function docker(): Promise<Runtime> {
   const site = await createDockerLab();

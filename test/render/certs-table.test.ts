@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { certsTable } from "../../src/render/certs-table.js";
-import type { CertificateRow } from "../../src/jobs/certs/certificate-rows.js";
-import { plain } from "../../src/render/style.js";
+import { certsTable } from "../../src/render/certs-table.ts";
+import type { CertificateRow } from "../../src/jobs/certs/certificate-rows.ts";
+import { plain } from "../../src/render/style.ts";
 
 const layout = { style: plain, width: 80 };
 

@@ -1,8 +1,8 @@
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { unifiedDiff } from "../../src/render/diff.js";
-import { diffLines } from "../../src/render/diff-text.js";
-import { plain } from "../../src/render/style.js";
+import { unifiedDiff } from "../../src/render/diff.ts";
+import { diffLines } from "../../src/render/diff-text.ts";
+import { plain } from "../../src/render/style.ts";
 
 const numbered = (from: number, to: number): string =>
   Array.from({ length: to - from + 1 }, (_, index) => `line ${from + index}\n`).join("");

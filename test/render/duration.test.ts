@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { elapsed, goDuration, until } from "../../src/render/duration.js";
+import { elapsed, goDuration, until } from "../../src/render/duration.ts";
 
 describe("goDuration", () => {
   it.each([

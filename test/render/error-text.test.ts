@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { QuorateError, QuorateErrors } from "../../src/base/errors/errors.js";
-import { errorJson, errorLines, failureLines, problemLines, problemListLines } from "../../src/render/error-text.js";
-import { plain } from "../../src/render/style.js";
+import { QuorateError, QuorateErrors } from "../../src/base/errors/errors.ts";
+import { errorJson, errorLines, failureLines, problemLines, problemListLines } from "../../src/render/error-text.ts";
+import { plain } from "../../src/render/style.ts";
 
 const layout = { style: plain, width: 80 };
 const text = (lines: readonly string[]): string => `\n${lines.join("\n")}\n`;

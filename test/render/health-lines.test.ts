@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { judgeHealth, type MemberHealth } from "../../src/engine/observe/health.js";
-import type { MemberStatus } from "../../src/adapters/etcd/cluster.js";
-import { healthJson, healthLine, healthSummary } from "../../src/render/health-lines.js";
+import { judgeHealth, type MemberHealth } from "../../src/engine/observe/health.ts";
+import type { MemberStatus } from "../../src/adapters/etcd/cluster.ts";
+import { healthJson, healthLine, healthSummary } from "../../src/render/health-lines.ts";
 
 const status = (id: string, leader = "a1"): MemberStatus => ({
   ...{

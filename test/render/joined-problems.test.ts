@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import type { Problem } from "../../src/engine/plan/plan.js";
-import { joinedProblems } from "../../src/render/joined-problems.js";
+import type { Problem } from "../../src/engine/plan/plan.ts";
+import { joinedProblems } from "../../src/render/joined-problems.ts";
 
 const full = (member: string, more: Partial<Problem> = {}): Problem => ({
   ...{ code: "E_NO_SPACE", severity: "refuse", member, message: "the disk is full", next: "free space" },

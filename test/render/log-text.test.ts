@@ -1,10 +1,10 @@
 import { describe, expect, it } from "vitest";
-import { parseJournal } from "../../src/engine/apply/journal.js";
-import { runLines, runsTable, summarizeRun } from "../../src/render/log-text.js";
-import { plain } from "../../src/render/style.js";
-import { attempt } from "../fake/attempt.js";
-import { FakeWorld } from "../fake/fake-world.js";
-import { sampleSpec } from "../fake/sample-spec.js";
+import { parseJournal } from "../../src/engine/apply/journal.ts";
+import { runLines, runsTable, summarizeRun } from "../../src/render/log-text.ts";
+import { plain } from "../../src/render/style.ts";
+import { attempt } from "../fake/attempt.ts";
+import { FakeWorld } from "../fake/fake-world.ts";
+import { sampleSpec } from "../fake/sample-spec.ts";
 
 const layout = { style: plain, width: 100 };
 

@@ -1,11 +1,11 @@
 import { describe, expect, it } from "vitest";
-import { QuorateError } from "../../src/base/errors/errors.js";
-import { quoted } from "../../src/cluster-file/problem.js";
-import type { Problem } from "../../src/engine/plan/plan.js";
-import { memberDiffs } from "../../src/render/diff-text.js";
-import { unifiedDiff } from "../../src/render/diff.js";
-import { problemBlocks, warningLines } from "../../src/render/error-text.js";
-import { plain } from "../../src/render/style.js";
+import { QuorateError } from "../../src/base/errors/errors.ts";
+import { quoted } from "../../src/cluster-file/problem.ts";
+import type { Problem } from "../../src/engine/plan/plan.ts";
+import { memberDiffs } from "../../src/render/diff-text.ts";
+import { unifiedDiff } from "../../src/render/diff.ts";
+import { problemBlocks, warningLines } from "../../src/render/error-text.ts";
+import { plain } from "../../src/render/style.ts";
 
 const layout = { style: plain, width: 80 };
 

@@ -1,11 +1,11 @@
 import { beforeEach, describe, expect, it } from "vitest";
-import type { Plan } from "../../src/engine/plan/plan.js";
-import { planLines, type PlanLayout } from "../../src/render/plan-text.js";
-import { plain } from "../../src/render/style.js";
-import { planOf, survey, type PlanOptions, type Survey } from "../../src/jobs/run/survey/survey.js";
-import { attempt } from "../fake/attempt.js";
-import { FakeWorld } from "../fake/fake-world.js";
-import { sampleSpec } from "../fake/sample-spec.js";
+import type { Plan } from "../../src/engine/plan/plan.ts";
+import { planLines, type PlanLayout } from "../../src/render/plan-text.ts";
+import { plain } from "../../src/render/style.ts";
+import { planOf, survey, type PlanOptions, type Survey } from "../../src/jobs/run/survey/survey.ts";
+import { attempt } from "../fake/attempt.ts";
+import { FakeWorld } from "../fake/fake-world.ts";
+import { sampleSpec } from "../fake/sample-spec.ts";
 
 describe("planLines", () => {
   let world: FakeWorld;

@@ -1,11 +1,11 @@
 import { describe, expect, it } from "vitest";
-import type { RunEvent } from "../../src/engine/apply/events.js";
-import { afterEvent, notBegun, progressLines, type Progress } from "../../src/render/progress.js";
-import { eventLines } from "../../src/render/event-line.js";
-import { plain } from "../../src/render/style.js";
-import { attempt } from "../fake/attempt.js";
-import { FakeWorld } from "../fake/fake-world.js";
-import { sampleSpec } from "../fake/sample-spec.js";
+import type { RunEvent } from "../../src/engine/apply/events.ts";
+import { afterEvent, notBegun, progressLines, type Progress } from "../../src/render/progress.ts";
+import { eventLines } from "../../src/render/event-line.ts";
+import { plain } from "../../src/render/style.ts";
+import { attempt } from "../fake/attempt.ts";
+import { FakeWorld } from "../fake/fake-world.ts";
+import { sampleSpec } from "../fake/sample-spec.ts";
 
 const layout = { style: plain, width: 80 };
 

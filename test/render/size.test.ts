@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { share, size } from "../../src/render/size.js";
+import { share, size } from "../../src/render/size.ts";
 
 describe("a size", () => {
   it.each([

@@ -1,11 +1,11 @@
 import { beforeEach, describe, expect, it } from "vitest";
-import { observe } from "../../src/engine/observe/observe.js";
-import { statusRows, type StatusRow } from "../../src/render/status-rows.js";
-import { statusJson, statusTable } from "../../src/render/status-table.js";
-import { plain } from "../../src/render/style.js";
-import { attempt } from "../fake/attempt.js";
-import { FakeWorld } from "../fake/fake-world.js";
-import { sampleSpec } from "../fake/sample-spec.js";
+import { observe } from "../../src/engine/observe/observe.ts";
+import { statusRows, type StatusRow } from "../../src/render/status-rows.ts";
+import { statusJson, statusTable } from "../../src/render/status-table.ts";
+import { plain } from "../../src/render/style.ts";
+import { attempt } from "../fake/attempt.ts";
+import { FakeWorld } from "../fake/fake-world.ts";
+import { sampleSpec } from "../fake/sample-spec.ts";
 
 const layout = { style: plain, width: 100 };
 

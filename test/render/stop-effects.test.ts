@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import type { Problem } from "../../src/engine/plan/plan.js";
-import { problemBlocks } from "../../src/render/error-text.js";
-import { plain } from "../../src/render/style.js";
+import type { Problem } from "../../src/engine/plan/plan.ts";
+import { problemBlocks } from "../../src/render/error-text.ts";
+import { plain } from "../../src/render/style.ts";
 
 const hook = (member: string): Problem => ({
   code: "E_STOP_EFFECT",

@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
-import { printable } from "../../src/render/printable.js";
-import { coloured } from "../../src/render/style.js";
-import { spread, spreadLines, table } from "../../src/render/table.js";
-import { wrap } from "../../src/render/wrap.js";
+import { printable } from "../../src/render/printable.ts";
+import { coloured } from "../../src/render/style.ts";
+import { spread, spreadLines, table } from "../../src/render/table.ts";
+import { wrap } from "../../src/render/wrap.ts";
 
 describe("a table", () => {
   it("has columns as wide as their widest cell", () => {

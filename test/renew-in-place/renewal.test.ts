@@ -13,19 +13,19 @@ import {
 } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { hostCertificateLines } from "../../src/render/host-certificates-text.js";
-import { plain } from "../../src/render/style.js";
-import { instructionsFor } from "../../src/platforms/instructions.js";
-import { decideRenewal } from "../../src/jobs/certs/on-hosts/decide.js";
-import { listingOf } from "../../src/jobs/certs/on-hosts/listing.js";
-import type { HostSurvey } from "../../src/jobs/certs/on-hosts/survey.js";
-import { openssl, opensslCa, opensslLeaf } from "../pki/openssl.js";
-import { testFolder } from "../pki/test-folder.js";
-import { dayMs, directoryWithLeaf, later, renew, surveyOf } from "./scene.js";
-import { targetOf } from "../../src/jobs/connect/discovery/target.js";
-import { findMember } from "../../src/jobs/connect/discovery/find-member.js";
-import { foreignWorld } from "../adopt/foreign-world.js";
-import { addresses, kubeadmPod } from "../adopt/layouts.js";
+import { hostCertificateLines } from "../../src/render/host-certificates-text.ts";
+import { plain } from "../../src/render/style.ts";
+import { instructionsFor } from "../../src/platforms/instructions.ts";
+import { decideRenewal } from "../../src/jobs/certs/on-hosts/decide.ts";
+import { listingOf } from "../../src/jobs/certs/on-hosts/listing.ts";
+import type { HostSurvey } from "../../src/jobs/certs/on-hosts/survey.ts";
+import { openssl, opensslCa, opensslLeaf } from "../pki/openssl.ts";
+import { testFolder } from "../pki/test-folder.ts";
+import { dayMs, directoryWithLeaf, later, renew, surveyOf } from "./scene.ts";
+import { targetOf } from "../../src/jobs/connect/discovery/target.ts";
+import { findMember } from "../../src/jobs/connect/discovery/find-member.ts";
+import { foreignWorld } from "../adopt/foreign-world.ts";
+import { addresses, kubeadmPod } from "../adopt/layouts.ts";
 
 const read = (...parts: readonly string[]): string => readFileSync(join(...parts), "utf8");
 const show = (directory: string, ...options: readonly string[]): string =>

@@ -2,16 +2,16 @@
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { onTestFinished } from "vitest";
-import type { Host, PemFile } from "../../src/adapters/host/host.js";
-import { findCaKeys, type KeySources } from "../../src/jobs/certs/on-hosts/ca-keys.js";
-import { decideRenewal, type RenewalChoice } from "../../src/jobs/certs/on-hosts/decide.js";
-import { leavesOn } from "../../src/jobs/certs/on-hosts/leaves.js";
-import { replaceCertificates } from "../../src/jobs/certs/on-hosts/renew.js";
-import type { FileRenewal } from "../../src/jobs/certs/on-hosts/report.js";
-import type { HostSurvey } from "../../src/jobs/certs/on-hosts/survey.js";
-import { openBareHost } from "../../src/world/open-hosts.js";
-import { opensslCa, opensslLeaf } from "../pki/openssl.js";
-import { testFolder } from "../pki/test-folder.js";
+import type { Host, PemFile } from "../../src/adapters/host/host.ts";
+import { findCaKeys, type KeySources } from "../../src/jobs/certs/on-hosts/ca-keys.ts";
+import { decideRenewal, type RenewalChoice } from "../../src/jobs/certs/on-hosts/decide.ts";
+import { leavesOn } from "../../src/jobs/certs/on-hosts/leaves.ts";
+import { replaceCertificates } from "../../src/jobs/certs/on-hosts/renew.ts";
+import type { FileRenewal } from "../../src/jobs/certs/on-hosts/report.ts";
+import type { HostSurvey } from "../../src/jobs/certs/on-hosts/survey.ts";
+import { openBareHost } from "../../src/world/open-hosts.ts";
+import { opensslCa, opensslLeaf } from "../pki/openssl.ts";
+import { testFolder } from "../pki/test-folder.ts";
 
 export const dayMs = 86_400_000;
 

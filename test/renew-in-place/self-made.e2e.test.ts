@@ -2,16 +2,16 @@
 import { renameSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, expect, onTestFinished, test } from "vitest";
-import type { Diagnosis } from "../../src/engine/diagnosis/diagnosis.js";
-import { targetOf } from "../../src/jobs/connect/discovery/target.js";
-import { decideRenewal } from "../../src/jobs/certs/on-hosts/decide.js";
-import { surveyHost } from "../../src/jobs/certs/on-hosts/survey.js";
-import { openBareHost } from "../../src/world/open-hosts.js";
-import { localShell, quoted } from "../doctor/trials/shell.js";
-import { memberOf } from "../doctor/trials/staging/plain-etcd.js";
-import { until } from "../lab/execute.js";
-import { openssl } from "../pki/openssl.js";
-import { realEtcd } from "../support/real-etcd.js";
+import type { Diagnosis } from "../../src/engine/diagnosis/diagnosis.ts";
+import { targetOf } from "../../src/jobs/connect/discovery/target.ts";
+import { decideRenewal } from "../../src/jobs/certs/on-hosts/decide.ts";
+import { surveyHost } from "../../src/jobs/certs/on-hosts/survey.ts";
+import { openBareHost } from "../../src/world/open-hosts.ts";
+import { localShell, quoted } from "../doctor/trials/shell.ts";
+import { memberOf } from "../doctor/trials/staging/plain-etcd.ts";
+import { until } from "../lab/execute.ts";
+import { openssl } from "../pki/openssl.ts";
+import { realEtcd } from "../support/real-etcd.ts";
 
 const etcd = await realEtcd({ version: "3.6.16", tls: false, start: false });
 afterAll(() => etcd.remove());

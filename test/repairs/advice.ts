@@ -1,5 +1,5 @@
 /** Reads the answer of `doctor --json` as a person who knows what has happened. Pure. */
-import { quorumOf, survivorsOf, type Traits } from "./case.js";
+import { quorumOf, survivorsOf, type Traits } from "./case.ts";
 
 export interface AdvisedStep {
   readonly text: string;

@@ -4,17 +4,17 @@ import { cpSync, existsSync, mkdtempSync, renameSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { isDeepStrictEqual } from "node:util";
-import { etcdFolder } from "../support/etcd-binaries.js";
-import { insist, memberList, untilServing } from "../truth/catalogue/etcdctl.js";
-import { harms } from "../truth/catalogue/harms.js";
-import { hasUsers, placeOf, victimsOf, type RepairCase } from "./case.js";
-import { harmData } from "./harm-data.js";
-import { correctNotes, untilNoted } from "./notes.js";
-import { walDirectoryOf } from "./quirks.js";
-import { firstBootstrapOf, formerMember, foundersOf, initialClusterOf, lastBootstrapOf } from "./settings.js";
-import { peerUrlOf, rootPassword, type Bootstrap } from "./settings.js";
-import type { Site } from "./site.js";
-import { oldestKey } from "./writes.js";
+import { etcdFolder } from "../support/etcd-binaries.ts";
+import { insist, memberList, untilServing } from "../truth/catalogue/etcdctl.ts";
+import { harms } from "../truth/catalogue/harms.ts";
+import { hasUsers, placeOf, victimsOf, type RepairCase } from "./case.ts";
+import { harmData } from "./harm-data.ts";
+import { correctNotes, untilNoted } from "./notes.ts";
+import { walDirectoryOf } from "./quirks.ts";
+import { firstBootstrapOf, formerMember, foundersOf, initialClusterOf, lastBootstrapOf } from "./settings.ts";
+import { peerUrlOf, rootPassword, type Bootstrap } from "./settings.ts";
+import type { Site } from "./site.ts";
+import { oldestKey } from "./writes.ts";
 
 const first = "etcd-0";
 

@@ -1,8 +1,8 @@
 /** A case of `npm run test:repairs` is one value for each trait, as plain JSON. */
-import { minorVersions } from "../support/etcd-binaries.js";
-import { circumstances, fitsCircumstances } from "./circumstances.js";
-import { fitsQuirk, quirks } from "./quirks.js";
-import { scripts } from "./start-scripts.js";
+import { minorVersions } from "../support/etcd-binaries.ts";
+import { circumstances, fitsCircumstances } from "./circumstances.ts";
+import { fitsQuirk, quirks } from "./quirks.ts";
+import { scripts } from "./start-scripts.ts";
 
 /** The first value of each trait is the plainest one. */
 export const traitValues = {

@@ -1,7 +1,7 @@
 /** The certificates of a lab. Each is issued once, and serves all cases with the same names. */
 import { copyFileSync, mkdirSync, mkdtempSync } from "node:fs";
 import { join } from "node:path";
-import { testAuthority } from "../support/test-certificates.js";
+import { testAuthority } from "../support/test-certificates.ts";
 
 /** @returns a directory with `ca.crt`, `tls.crt` and `tls.key`, and without the CA's key */
 export type CertificatesFor = (names: readonly string[]) => string;

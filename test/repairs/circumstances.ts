@@ -1,5 +1,5 @@
 /** Circumstances make a healthy cluster hard to find or to ask. Unlike quirks, a case can have several. */
-import type { Traits } from "./case.js";
+import type { Traits } from "./case.ts";
 
 /** Each has its plain value, and one other. */
 export const circumstances = {

@@ -2,11 +2,11 @@
 import { mkdirSync, mkdtempSync, renameSync, rmSync, symlinkSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { buildIfStale } from "../../scripts/ready.mjs";
-import { must } from "../lab/execute.js";
-import { labFolder, project } from "../lab/folders.js";
-import { releaseFolder } from "../releases/build-release.js";
-import { bundleRelease, quickMain } from "../releases/bundle-release.js";
-import { buildReleases } from "../releases/releases.js";
+import { must } from "../lab/execute.ts";
+import { labFolder, project } from "../lab/folders.ts";
+import { releaseFolder } from "../releases/build-release.ts";
+import { bundleRelease, quickMain } from "../releases/bundle-release.ts";
+import { buildReleases } from "../releases/releases.ts";
 
 export const packageParts: readonly string[] = ["dist", "schema", "package.json"];
 

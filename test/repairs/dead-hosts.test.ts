@@ -1,11 +1,11 @@
 /** How a dead host shows depends on the network and on the moment. Every recorded one is judged again in each way. */
 import { expect, test } from "vitest";
-import { diagnose } from "../../src/engine/diagnosis/diagnose.js";
-import type { ClusterEvidence, MemberEvidence } from "../../src/engine/diagnosis/evidence/cluster-evidence.js";
-import { repairFor } from "../../src/engine/diagnosis/repair.js";
-import { stepsToFirstCommand } from "./advice.js";
-import { victimsOf } from "./case.js";
-import { readRecordings } from "./recordings.js";
+import { diagnose } from "../../src/engine/diagnosis/diagnose.ts";
+import type { ClusterEvidence, MemberEvidence } from "../../src/engine/diagnosis/evidence/cluster-evidence.ts";
+import { repairFor } from "../../src/engine/diagnosis/repair.ts";
+import { stepsToFirstCommand } from "./advice.ts";
+import { victimsOf } from "./case.ts";
+import { readRecordings } from "./recordings.ts";
 
 const silences = {
   "drops packets": { kind: "deadline", why: "no answer within 5000 ms" },

@@ -1,6 +1,6 @@
 /** The three forms in which an owner writes etcd's settings. Pure. */
 import { stringify } from "yaml";
-import type { Settings } from "./settings.js";
+import type { Settings } from "./settings.ts";
 
 export const asFlags = (settings: Settings): string[] =>
   Object.entries(settings).map(([flag, value]) => `--${flag}=${value}`);

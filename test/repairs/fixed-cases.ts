@@ -2,14 +2,14 @@
 import { readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { project } from "../lab/folders.js";
-import type { PlaceName } from "./case.js";
-import { copyBuild } from "./copy-build.js";
-import { plainTraits, withTraits } from "./generate.js";
-import { createRepairLab } from "./labs.js";
-import { runCase } from "./run-case.js";
-import type { RepairLab } from "./site.js";
-import { Transcript } from "./transcript.js";
+import { project } from "../lab/folders.ts";
+import type { PlaceName } from "./case.ts";
+import { copyBuild } from "./copy-build.ts";
+import { plainTraits, withTraits } from "./generate.ts";
+import { createRepairLab } from "./labs.ts";
+import { runCase } from "./run-case.ts";
+import type { RepairLab } from "./site.ts";
+import { Transcript } from "./transcript.ts";
 
 /** Declares the lab of a test file. @returns a function that gives it to a test */
 export function labOfFile(place: PlaceName): () => RepairLab {

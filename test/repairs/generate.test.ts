@@ -1,6 +1,6 @@
 import { createHash } from "node:crypto";
 import { expect, test } from "vitest";
-import { hasUsers, placeOf, victimsOf } from "./case.js";
+import { hasUsers, placeOf, victimsOf } from "./case.ts";
 import {
   casesNamed,
   drawnCase,
@@ -10,7 +10,7 @@ import {
   pairsOf,
   plainTraits,
   withTraits,
-} from "./generate.js";
+} from "./generate.ts";
 
 const cells = matrix();
 const plain = { id: "plain", ...plainTraits };

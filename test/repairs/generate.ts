@@ -1,9 +1,9 @@
 /** Draws cases from seeds, and makes the matrix. An ID always gives the same case. Pure. */
 import { createHash } from "node:crypto";
-import { places, traitValues, whyImpossible } from "./case.js";
-import type { PlaceName, RepairCase, TraitName, Traits } from "./case.js";
-import { circumstanceNames, circumstances } from "./circumstances.js";
-import { fitsQuirk, quirks } from "./quirks.js";
+import { places, traitValues, whyImpossible } from "./case.ts";
+import type { PlaceName, RepairCase, TraitName, Traits } from "./case.ts";
+import { circumstanceNames, circumstances } from "./circumstances.ts";
+import { fitsQuirk, quirks } from "./quirks.ts";
 
 type Choices = { readonly [Name in TraitName]?: readonly Traits[Name][] };
 

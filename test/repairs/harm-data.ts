@@ -1,9 +1,9 @@
 /** The catalogue's harms, for members whose WAL may lie elsewhere. */
 import { rmSync } from "node:fs";
-import { damageWal, harms } from "../truth/catalogue/harms.js";
-import type { WithFiles } from "../truth/catalogue/place.js";
-import type { Traits } from "./case.js";
-import { walDirectoryOf } from "./quirks.js";
+import { damageWal, harms } from "../truth/catalogue/harms.ts";
+import type { WithFiles } from "../truth/catalogue/place.ts";
+import type { Traits } from "./case.ts";
+import { walDirectoryOf } from "./quirks.ts";
 
 const harmsByFault = {
   database: (data) => harms["database overwritten"](data),

@@ -1,9 +1,9 @@
 /** The judge must be able to fail. These sites answer as etcdctl does after a repair that has gone wrong. */
 import { expect, test } from "vitest";
-import type { Keys } from "../truth/catalogue/etcdctl.js";
-import { membersOf, type RepairCase } from "./case.js";
-import { plainTraits } from "./generate.js";
-import { judgeMembers, judgeRepair, type JudgedSite } from "./judge.js";
+import type { Keys } from "../truth/catalogue/etcdctl.ts";
+import { membersOf, type RepairCase } from "./case.ts";
+import { plainTraits } from "./generate.ts";
+import { judgeMembers, judgeRepair, type JudgedSite } from "./judge.ts";
 
 const one: RepairCase = { id: "plain", ...plainTraits };
 const members = membersOf(one);

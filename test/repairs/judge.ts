@@ -1,11 +1,11 @@
 /** Judges a repair with etcdctl and the owner's files. Each function returns its complaint, or nothing. */
 import { setTimeout as pause } from "node:timers/promises";
 import { isDeepStrictEqual } from "node:util";
-import { insist, memberList, type Keys } from "../truth/catalogue/etcdctl.js";
-import type { WithEtcdctl } from "../truth/catalogue/place.js";
-import { hasUsers, hostedOf, placeOf, type RepairCase } from "./case.js";
-import type { Site } from "./site.js";
-import { ballastPrefix } from "./writes.js";
+import { insist, memberList, type Keys } from "../truth/catalogue/etcdctl.ts";
+import type { WithEtcdctl } from "../truth/catalogue/place.ts";
+import { hasUsers, hostedOf, placeOf, type RepairCase } from "./case.ts";
+import type { Site } from "./site.ts";
+import { ballastPrefix } from "./writes.ts";
 
 export type Complaint = string | undefined;
 

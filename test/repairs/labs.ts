@@ -1,9 +1,9 @@
 /** The lab of each place. */
-import type { PlaceName } from "./case.js";
-import { createDockerRepairLab } from "./containers/docker.js";
-import { createPodsRepairLab } from "./containers/pods.js";
-import type { CreateRepairLab, RepairLab } from "./site.js";
-import { createUnitsRepairLab } from "./units/lab.js";
+import type { PlaceName } from "./case.ts";
+import { createDockerRepairLab } from "./containers/docker.ts";
+import { createPodsRepairLab } from "./containers/pods.ts";
+import type { CreateRepairLab, RepairLab } from "./site.ts";
+import { createUnitsRepairLab } from "./units/lab.ts";
 
 const labs: Readonly<Record<PlaceName, CreateRepairLab>> = {
   units: createUnitsRepairLab,

@@ -3,13 +3,13 @@ import { rmSync } from "node:fs";
 import { labLacks } from "../../scripts/lab-needs.mjs";
 import { installClients } from "../../scripts/test-clients.mjs";
 import { testEtcdLacks } from "../../scripts/test-etcd.mjs";
-import { placeOf } from "./case.js";
-import { buildSubject, copyBuild } from "./copy-build.js";
-import { describeTraits } from "./generate.js";
-import { optionsOf, usage, type Options } from "./options.js";
-import { recordRepaired } from "./recordings.js";
-import { isPass, latestResults, readResults, summaryLines } from "./results.js";
-import { Run } from "./run-cases.js";
+import { placeOf } from "./case.ts";
+import { buildSubject, copyBuild } from "./copy-build.ts";
+import { describeTraits } from "./generate.ts";
+import { optionsOf, usage, type Options } from "./options.ts";
+import { recordRepaired } from "./recordings.ts";
+import { isPass, latestResults, readResults, summaryLines } from "./results.ts";
+import { Run } from "./run-cases.ts";
 
 function exitWith(code: number, message: string): never {
   console.error(message);

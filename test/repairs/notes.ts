@@ -2,11 +2,11 @@
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
-import { makeLeader, memberList } from "../truth/catalogue/etcdctl.js";
-import { hostedOf, type Traits } from "./case.js";
-import type { Complaint } from "./judge.js";
-import type { Site } from "./site.js";
-import { keepsId } from "./start-scripts.js";
+import { makeLeader, memberList } from "../truth/catalogue/etcdctl.ts";
+import { hostedOf, type Traits } from "./case.ts";
+import type { Complaint } from "./judge.ts";
+import type { Site } from "./site.ts";
+import { keepsId } from "./start-scripts.ts";
 
 const idFileOf = (site: Site, member: string): string => join(site.dataOf(member), "member_id");
 

@@ -3,12 +3,12 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
-import type { AdvisedStep } from "./advice.js";
-import type { Traits } from "./case.js";
-import { plainTraits } from "./generate.js";
-import { bundleName, Operator } from "./operator.js";
-import type { Shell } from "./site.js";
-import { Transcript } from "./transcript.js";
+import type { AdvisedStep } from "./advice.ts";
+import type { Traits } from "./case.ts";
+import { plainTraits } from "./generate.ts";
+import { bundleName, Operator } from "./operator.ts";
+import type { Shell } from "./site.ts";
+import { Transcript } from "./transcript.ts";
 
 const directory = mkdtempSync(join(tmpdir(), "quorate-operator-"));
 afterAll(() => rmSync(directory, { recursive: true }));

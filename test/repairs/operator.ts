@@ -1,13 +1,13 @@
 /** The operator of a case runs the first command that doctor prints, and answers at most one question. */
 import { copyFileSync, existsSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import type { Ended } from "../lab/execute.js";
-import { hasLostHosts, stepsToFirstCommand, type DoctorAnswer } from "./advice.js";
-import { placeOf, quorumOf, survivorsOf, victimsOf, type RepairCase } from "./case.js";
-import type { Complaint } from "./judge.js";
-import { rootPassword } from "./settings.js";
-import type { Shell } from "./site.js";
-import type { Transcript } from "./transcript.js";
+import type { Ended } from "../lab/execute.ts";
+import { hasLostHosts, stepsToFirstCommand, type DoctorAnswer } from "./advice.ts";
+import { placeOf, quorumOf, survivorsOf, victimsOf, type RepairCase } from "./case.ts";
+import type { Complaint } from "./judge.ts";
+import { rootPassword } from "./settings.ts";
+import type { Shell } from "./site.ts";
+import type { Transcript } from "./transcript.ts";
 
 /** A case's directory has the evidence of the last examination under this name. */
 export const bundleName = "bundle.json";

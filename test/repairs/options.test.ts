@@ -2,9 +2,9 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
-import { drawnCase } from "./generate.js";
-import { optionsOf } from "./options.js";
-import { summaryLines, type Result } from "./results.js";
+import { drawnCase } from "./generate.ts";
+import { optionsOf } from "./options.ts";
+import { summaryLines, type Result } from "./results.ts";
 
 const directory = mkdtempSync(join(tmpdir(), "quorate-results-"));
 afterAll(() => rmSync(directory, { recursive: true }));

@@ -1,11 +1,11 @@
 /** The command line of `npm run test:repairs`. */
 import { join, resolve } from "node:path";
 import { parseArgs } from "node:util";
-import { project } from "../lab/folders.js";
-import { releasedCommits } from "../releases/releases.js";
-import { placeOf, places, type RepairCase } from "./case.js";
-import { casesNamed, drawnCase, firstSeedWithUsers, matrix, plainTraits, withTraits } from "./generate.js";
-import { isPass, latestResults, readResults } from "./results.js";
+import { project } from "../lab/folders.ts";
+import { releasedCommits } from "../releases/releases.ts";
+import { placeOf, places, type RepairCase } from "./case.ts";
+import { casesNamed, drawnCase, firstSeedWithUsers, matrix, plainTraits, withTraits } from "./generate.ts";
+import { isPass, latestResults, readResults } from "./results.ts";
 
 export const usage = `npm run test:repairs -- [--cases N] [--from SEED] [--place units|docker|pods]
   | --matrix | --only ID,… | --only large | --traits NAME=VALUE,…

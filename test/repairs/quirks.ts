@@ -1,5 +1,5 @@
 /** Public charts, roles and Compose files have these quirks. A case has at most one, so that a failure points to it. */
-import type { Traits } from "./case.js";
+import type { Traits } from "./case.ts";
 
 const anywhere = (): boolean => true;
 const onUnits = ({ seenFrom }: Base): boolean => seenFrom === "ssh" || seenFrom === "host";

@@ -3,12 +3,12 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
-import { diagnose } from "../../src/engine/diagnosis/diagnose.js";
-import { repairFor } from "../../src/engine/diagnosis/repair.js";
-import { readBundle } from "../../src/jobs/doctor/bundle.js";
-import { hasLostHosts, stepsToFirstCommand } from "./advice.js";
-import { quorumOf, survivorsOf, victimsOf, type Traits } from "./case.js";
-import { readRecordings } from "./recordings.js";
+import { diagnose } from "../../src/engine/diagnosis/diagnose.ts";
+import { repairFor } from "../../src/engine/diagnosis/repair.ts";
+import { readBundle } from "../../src/jobs/doctor/bundle.ts";
+import { hasLostHosts, stepsToFirstCommand } from "./advice.ts";
+import { quorumOf, survivorsOf, victimsOf, type Traits } from "./case.ts";
+import { readRecordings } from "./recordings.ts";
 
 const directory = mkdtempSync(join(tmpdir(), "quorate-replay-"));
 afterAll(() => rmSync(directory, { recursive: true }));

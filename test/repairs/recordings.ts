@@ -2,11 +2,11 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { brotliCompressSync, brotliDecompressSync } from "node:zlib";
-import { withoutMachine } from "../doctor/trials/without-machine.js";
-import { labFolder, project } from "../lab/folders.js";
-import type { RepairCase } from "./case.js";
-import { bundleName } from "./operator.js";
-import type { Result } from "./results.js";
+import { withoutMachine } from "../doctor/trials/without-machine.ts";
+import { labFolder, project } from "../lab/folders.ts";
+import type { RepairCase } from "./case.ts";
+import { bundleName } from "./operator.ts";
+import type { Result } from "./results.ts";
 
 export interface Recording {
   readonly case: RepairCase;

@@ -1,8 +1,8 @@
 /** The results of a run are one line of JSON for each attempt at a case. */
 import { existsSync, readFileSync } from "node:fs";
-import type { RepairCase } from "./case.js";
-import { describeTraits } from "./generate.js";
-import type { Verdict } from "./run-case.js";
+import type { RepairCase } from "./case.ts";
+import { describeTraits } from "./generate.ts";
+import type { Verdict } from "./run-case.ts";
 
 export interface Result extends Verdict {
   readonly case: RepairCase;

@@ -1,16 +1,16 @@
 /** One case on its site, from the first start to the verdict. */
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { buildCluster } from "./build-cluster.js";
-import type { RepairCase } from "./case.js";
-import { judgeMembers, judgePeerUrls, judgeRepair, type Complaint } from "./judge.js";
-import { judgeNotes } from "./notes.js";
-import { Operator } from "./operator.js";
-import type { Site } from "./site.js";
-import { stageFault } from "./stage-fault.js";
-import type { Transcript } from "./transcript.js";
-import { Writer } from "./writer.js";
-import { mustKeepLateWrites, writeAfterBackup, writeBeforeBackup } from "./writes.js";
+import { buildCluster } from "./build-cluster.ts";
+import type { RepairCase } from "./case.ts";
+import { judgeMembers, judgePeerUrls, judgeRepair, type Complaint } from "./judge.ts";
+import { judgeNotes } from "./notes.ts";
+import { Operator } from "./operator.ts";
+import type { Site } from "./site.ts";
+import { stageFault } from "./stage-fault.ts";
+import type { Transcript } from "./transcript.ts";
+import { Writer } from "./writer.ts";
+import { mustKeepLateWrites, writeAfterBackup, writeBeforeBackup } from "./writes.ts";
 
 export interface Verdict {
   /**

@@ -2,13 +2,13 @@
 import { once } from "node:events";
 import { appendFileSync } from "node:fs";
 import { join } from "node:path";
-import { placeOf, places, type PlaceName, type RepairCase } from "./case.js";
-import { createRepairLab } from "./labs.js";
-import type { Options } from "./options.js";
-import { isPass, readResults, resultLine, type Result } from "./results.js";
-import { runCase, type CaseReport } from "./run-case.js";
-import type { RepairLab, Site } from "./site.js";
-import { Transcript } from "./transcript.js";
+import { placeOf, places, type PlaceName, type RepairCase } from "./case.ts";
+import { createRepairLab } from "./labs.ts";
+import type { Options } from "./options.ts";
+import { isPass, readResults, resultLine, type Result } from "./results.ts";
+import { runCase, type CaseReport } from "./run-case.ts";
+import type { RepairLab, Site } from "./site.ts";
+import { Transcript } from "./transcript.ts";
 
 export class Run {
   readonly #labs = new Set<RepairLab>();

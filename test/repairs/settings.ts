@@ -1,6 +1,6 @@
 /** etcd's settings and certificates for a case, in every place. Pure. */
-import { membersOf, type Traits } from "./case.js";
-import { walDirectoryOf, type Quirk } from "./quirks.js";
+import { membersOf, type Traits } from "./case.ts";
+import { walDirectoryOf, type Quirk } from "./quirks.ts";
 
 /** A layout says where a site has its members. In a pod's template, the member is `$(POD_NAME)`. */
 export interface Layout {

@@ -1,8 +1,8 @@
 /** What a case needs of the place where it runs. All places share the build, the faults and the judge. */
-import type { Ended } from "../lab/execute.js";
-import type { WithEtcdctl, WithFiles } from "../truth/catalogue/place.js";
-import type { RepairCase } from "./case.js";
-import type { Bootstrap, Layout } from "./settings.js";
+import type { Ended } from "../lab/execute.ts";
+import type { WithEtcdctl, WithFiles } from "../truth/catalogue/place.ts";
+import type { RepairCase } from "./case.ts";
+import type { Bootstrap, Layout } from "./settings.ts";
 
 /** A lab runs one case at a time, and is used for many. */
 export interface RepairLab {

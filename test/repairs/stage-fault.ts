@@ -1,11 +1,11 @@
 /** Stages the fault of a case, and waits until it shows. */
 import { setTimeout as pause } from "node:timers/promises";
-import { insist, makeLeader, untilServing } from "../truth/catalogue/etcdctl.js";
-import { quorumOf, survivorsOf, victimsOf, type RepairCase } from "./case.js";
-import { harmData } from "./harm-data.js";
-import { lastBootstrapOf } from "./settings.js";
-import type { Site } from "./site.js";
-import { joinsWhenEmpty } from "./start-scripts.js";
+import { insist, makeLeader, untilServing } from "../truth/catalogue/etcdctl.ts";
+import { quorumOf, survivorsOf, victimsOf, type RepairCase } from "./case.ts";
+import { harmData } from "./harm-data.ts";
+import { lastBootstrapOf } from "./settings.ts";
+import type { Site } from "./site.ts";
+import { joinsWhenEmpty } from "./start-scripts.ts";
 
 /** etcd commits its database a tenth of a second after a write. */
 const commitMs = 500;

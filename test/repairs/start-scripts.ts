@@ -1,6 +1,6 @@
 /** Owners start etcd with scripts of these kinds. Each survives a restart of all members on their data. Pure. */
-import type { Traits } from "./case.js";
-import { clientUrlOf, etcdctlFlags, peerUrlOf, type Layout } from "./settings.js";
+import type { Traits } from "./case.ts";
+import { clientUrlOf, etcdctlFlags, peerUrlOf, type Layout } from "./settings.ts";
 
 export const scripts = [
   "none",

@@ -1,10 +1,10 @@
 /** A client that keeps writing, through every member in turn, and knows which writes were acknowledged. */
 import { setTimeout as pause } from "node:timers/promises";
-import { insist } from "../truth/catalogue/etcdctl.js";
-import type { WithEtcdctl } from "../truth/catalogue/place.js";
-import { hostedOf, quorumOf, survivorsOf, type Traits } from "./case.js";
-import type { Complaint } from "./judge.js";
-import { oldestKey } from "./writes.js";
+import { insist } from "../truth/catalogue/etcdctl.ts";
+import type { WithEtcdctl } from "../truth/catalogue/place.ts";
+import { hostedOf, quorumOf, survivorsOf, type Traits } from "./case.ts";
+import type { Complaint } from "./judge.ts";
+import { oldestKey } from "./writes.ts";
 
 const prefix = "writer/";
 const pauseMs = 300;

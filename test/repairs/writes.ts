@@ -1,9 +1,9 @@
 /** The writes of a case, before and after its backup. */
 import { randomBytes } from "node:crypto";
-import { insist, putKeys, type Keys } from "../truth/catalogue/etcdctl.js";
-import { survivorsOf, type RepairCase } from "./case.js";
-import { snapshotCount } from "./settings.js";
-import type { Site } from "./site.js";
+import { insist, putKeys, type Keys } from "../truth/catalogue/etcdctl.ts";
+import { survivorsOf, type RepairCase } from "./case.ts";
+import { snapshotCount } from "./settings.ts";
+import type { Site } from "./site.ts";
 
 /** Each of these keys has a megabyte. All others begin with a slash. */
 export const ballastPrefix = "ballast/";

@@ -1,8 +1,8 @@
 /** Users may paste commands from messages into a shell, so paths and names in them must be quoted. */
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { verbs } from "../../src/cli/verbs.js";
-import { root, textsIn, trackedFiles } from "./source-texts.js";
+import { verbs } from "../../src/cli/verbs.ts";
+import { root, textsIn, trackedFiles } from "./source-texts.ts";
 
 /** Without the scripts for hosts: they are not messages, and `quote.ts` quotes their values. */
 const files = trackedFiles("src/*.ts").filter(

@@ -1,6 +1,6 @@
 /** Finds the commands of quorate that a source builds from words, as in `quorate("rebuild", name)`. */
 import ts from "typescript";
-import type { FoundCommand } from "./find-commands.js";
+import type { FoundCommand } from "./find-commands.ts";
 
 function argumentsOf({ expression, arguments: all }: ts.CallExpression): readonly ts.Expression[] {
   const name = expression.getText();

@@ -2,11 +2,11 @@
 import { readFileSync } from "node:fs";
 import { CommanderError } from "commander";
 import { describe, expect, test } from "vitest";
-import { parsedCommand } from "../cli/memory-terminal.js";
-import { commandsInPage, commandsInProse, commandsInSource, type FoundCommand } from "./find-commands.js";
-import { commandsInCalls } from "./commands-in-calls.js";
-import { strayWords } from "./landing.js";
-import { root, trackedFiles } from "./source-texts.js";
+import { parsedCommand } from "../cli/memory-terminal.ts";
+import { commandsInPage, commandsInProse, commandsInSource, type FoundCommand } from "./find-commands.ts";
+import { commandsInCalls } from "./commands-in-calls.ts";
+import { strayWords } from "./landing.ts";
+import { root, trackedFiles } from "./source-texts.ts";
 
 /** What the parser says of a command that is right as far as it goes. */
 const incomplete: readonly string[] = [

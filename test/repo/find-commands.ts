@@ -1,6 +1,6 @@
 /** Finds the commands of quorate in pages and messages, as the words that a shell would pass on. */
-import { verbs } from "../../src/cli/verbs.js";
-import { textsIn, type SourceText } from "./source-texts.js";
+import { verbs } from "../../src/cli/verbs.ts";
+import { textsIn, type SourceText } from "./source-texts.ts";
 
 export interface FoundCommand {
   /** Without `quorate`. */

@@ -2,9 +2,9 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { project } from "../lab/folders.js";
-import { guideOutput } from "../lab/guide-output.js";
-import { Guide } from "../lab/guide.js";
+import { project } from "../lab/folders.ts";
+import { guideOutput } from "../lab/guide-output.ts";
+import { Guide } from "../lab/guide.ts";
 
 const folder: string = join(project, "test", "lab");
 const sources: readonly string[] = readdirSync(folder)

@@ -2,7 +2,7 @@
 import { existsSync, readdirSync } from "node:fs";
 import { createRequire } from "node:module";
 import { expect, it } from "vitest";
-import { verbs } from "../../src/cli/verbs.js";
+import { verbs } from "../../src/cli/verbs.ts";
 
 const jobs = new URL("../../src/jobs/", import.meta.url);
 const topics = readdirSync(jobs, { withFileTypes: true }).flatMap((one) => (one.isDirectory() ? [one.name] : []));

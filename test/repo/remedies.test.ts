@@ -5,7 +5,7 @@
 import { readFileSync } from "node:fs";
 import ts from "typescript";
 import { expect, test } from "vitest";
-import { root, textsIn, trackedFiles } from "./source-texts.js";
+import { root, textsIn, trackedFiles } from "./source-texts.ts";
 
 /** Their arguments become the `next` of a problem or of a decision of healing. */
 const advising: readonly string[] = ["refuse", "warning", "leave", "giveUp", "report"];

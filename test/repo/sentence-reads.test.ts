@@ -3,8 +3,8 @@
  * may repeat the run. `adviceOf`, `remediesOf` and an error's `advice` pass both on.
  */
 import { expect, test } from "vitest";
-import { sentenceReads } from "./sentence-reads.js";
-import { root, trackedFiles } from "./source-texts.js";
+import { sentenceReads } from "./sentence-reads.ts";
+import { root, trackedFiles } from "./source-texts.ts";
 
 /** Where the errors, problems and deviations of a restore or a recovery come from. */
 const ofRuns =

@@ -1,6 +1,6 @@
 /** Rules for `.sh` files that ShellCheck does not know, so that a security reviewer can read each one alone. */
 import { expect, it } from "vitest";
-import { scriptFiles } from "../../src/adapters/host/script-files.js";
+import { scriptFiles } from "../../src/adapters/host/script-files.ts";
 
 const files = [...scriptFiles()];
 const filesWhere = (isWrong: (text: string) => boolean): string[] =>

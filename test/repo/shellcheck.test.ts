@@ -3,7 +3,7 @@ import { spawnSync } from "node:child_process";
 import { readdirSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { expect, it } from "vitest";
-import { needProgram } from "../support/programs.js";
+import { needProgram } from "../support/programs.ts";
 
 const source = fileURLToPath(new URL("../../src/", import.meta.url));
 

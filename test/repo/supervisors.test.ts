@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { expect, it } from "vitest";
-import { supervisors } from "../../src/adapters/host/places/supervisors.js";
+import { supervisors } from "../../src/adapters/host/places/supervisors.ts";
 
 const source = fileURLToPath(new URL("../../src/", import.meta.url));
 const folder = "adapters/host/places/";

@@ -1,8 +1,8 @@
 /** The cases of the comparison with etcd's own tools: a history, and damage to each member, both chosen by a seed. */
 import * as fc from "fast-check";
-import { damages, type Damage } from "../truth/catalogue/damage.js";
-import { draw } from "../support/draw.js";
-import { happenings, type Happening } from "./history.js";
+import { damages, type Damage } from "../truth/catalogue/damage.ts";
+import { draw } from "../support/draw.ts";
+import { happenings, type Happening } from "./history.ts";
 
 export interface RescueCase {
   readonly seed: number;

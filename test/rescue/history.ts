@@ -1,7 +1,7 @@
 /** What a cluster goes through before it breaks. */
-import { AlarmType } from "../etcd-client/client.js";
-import type { RescueCase } from "./cases.js";
-import { login, type RescueCluster } from "./rescue-cluster.js";
+import { AlarmType } from "../etcd-client/client.ts";
+import type { RescueCase } from "./cases.ts";
+import { login, type RescueCluster } from "./rescue-cluster.ts";
 
 export const happenings = {
   async rebuild(cluster, { subject }) {

@@ -1,7 +1,7 @@
 /** `npm run test:rescue`: runs many cases, and counts those in which quorate got less back than etcd's own tools. */
 import { parseArgs } from "node:util";
-import { caseOf, describeCase } from "./cases.js";
-import { runCase, versions, type Result } from "./trial.js";
+import { caseOf, describeCase } from "./cases.ts";
+import { runCase, versions, type Result } from "./trial.ts";
 
 const { values } = parseArgs({
   options: {

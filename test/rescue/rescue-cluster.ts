@@ -4,14 +4,14 @@ import { copyFileSync, existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { promisify } from "node:util";
-import { LocalOperator, said, type Ended } from "../cli/quorate.js";
-import { openClient, type EtcdClient } from "../etcd-client/client.js";
-import { etcdFolder } from "../support/etcd-binaries.js";
-import { freePorts } from "../support/free-ports.js";
-import { until } from "../support/until.js";
-import { clientOptions } from "../workload/child.js";
-import type { RescueCase } from "./cases.js";
-import type { MemberFiles } from "../truth/catalogue/damage.js";
+import { LocalOperator, said, type Ended } from "../cli/quorate.ts";
+import { openClient, type EtcdClient } from "../etcd-client/client.ts";
+import { etcdFolder } from "../support/etcd-binaries.ts";
+import { freePorts } from "../support/free-ports.ts";
+import { until } from "../support/until.ts";
+import { clientOptions } from "../workload/child.ts";
+import type { RescueCase } from "./cases.ts";
+import type { MemberFiles } from "../truth/catalogue/damage.ts";
 
 const run = promisify(execFile);
 

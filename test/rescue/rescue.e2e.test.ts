@@ -1,8 +1,8 @@
 /** A few cases of `npm run test:rescue`; an exploration takes others. */
 import { expect, test } from "vitest";
-import { everyPoint, seed } from "../support/matrix.js";
-import { caseOf, describeCase } from "./cases.js";
-import { runCase, versions } from "./trial.js";
+import { everyPoint, seed } from "../support/matrix.ts";
+import { caseOf, describeCase } from "./cases.ts";
+import { runCase, versions } from "./trial.ts";
 
 const perRun = 3;
 const cases = everyPoint(perRun).map((number) => caseOf(perRun * (seed - 1) + number, versions));

@@ -3,11 +3,11 @@ import { execFile } from "node:child_process";
 import { readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { promisify } from "node:util";
-import { said } from "../cli/quorate.js";
-import type { RescueCase } from "./cases.js";
-import { damages } from "../truth/catalogue/damage.js";
-import { liveThrough } from "./history.js";
-import { login, RescueCluster } from "./rescue-cluster.js";
+import { said } from "../cli/quorate.ts";
+import type { RescueCase } from "./cases.ts";
+import { damages } from "../truth/catalogue/damage.ts";
+import { liveThrough } from "./history.ts";
+import { login, RescueCluster } from "./rescue-cluster.ts";
 
 /** 3.5.16 keeps promoted learners as learners in its database. */
 export const versions = ["3.4.23", "3.5.16", "3.5.30", "3.6.16", "3.7.3"];

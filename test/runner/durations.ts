@@ -1,6 +1,6 @@
 /** The committed time of each job on two cores. It gives a job its weight and its place in a run. */
 import { readFileSync, writeFileSync } from "node:fs";
-import type { Entry } from "./ledger.js";
+import type { Entry } from "./ledger.ts";
 
 export interface Duration {
   readonly wallSeconds: number;

@@ -2,9 +2,9 @@
 import { createHash } from "node:crypto";
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { project } from "../lab/folders.js";
-import { everyFile } from "./files.js";
-import { importsOf } from "./modules.js";
+import { project } from "../lab/folders.ts";
+import { everyFile } from "./files.ts";
+import { importsOf } from "./modules.ts";
 
 function varies(file: string, seen: Set<string> = new Set()): boolean {
   if (seen.has(file) || !file.startsWith("test/") || !existsSync(join(project, file))) return false;

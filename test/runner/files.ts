@@ -1,8 +1,8 @@
 /** The test files, and what each set has of them. Neither the commit nor the clock chooses a file. */
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
-import { project } from "../lab/folders.js";
-import { gateFiles, slowUnitFiles } from "./lists.js";
+import { project } from "../lab/folders.ts";
+import { gateFiles, slowUnitFiles } from "./lists.ts";
 
 export type Tier = "unit" | "slow" | "smoke" | "e2e" | "lab";
 

@@ -1,7 +1,7 @@
 /** A job is one process that the queue admits: a test file, the unit tests together, or a check. */
-import type { Duration, Durations } from "./durations.js";
-import { tierOf, type SetName, type Tier } from "./files.js";
-import { aloneFiles } from "./lists.js";
+import type { Duration, Durations } from "./durations.ts";
+import { tierOf, type SetName, type Tier } from "./files.ts";
+import { aloneFiles } from "./lists.ts";
 
 export type Job = TestJob | CheckJob;
 

@@ -3,9 +3,9 @@ import { appendFileSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { renewed } from "./durations.js";
-import { append, passedNames, readLedger, type Entry } from "./ledger.js";
-import { commitsSince, headOf, treeOf } from "./tree.js";
+import { renewed } from "./durations.ts";
+import { append, passedNames, readLedger, type Entry } from "./ledger.ts";
+import { commitsSince, headOf, treeOf } from "./tree.ts";
 
 function freshFolder() {
   const folder = mkdtempSync(join(tmpdir(), "quorate-ledger-"));

@@ -2,7 +2,7 @@
 import { appendFileSync, existsSync, mkdirSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { testCache } from "../../scripts/test-cache.mjs";
-import type { Duration } from "./durations.js";
+import type { Duration } from "./durations.ts";
 
 export interface Entry extends Duration {
   /** A test file or a check. A unit file that shares its process has no CPU time of its own, so that is 0. */

@@ -2,22 +2,22 @@
 import { randomInt } from "node:crypto";
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { project } from "../lab/folders.js";
-import { readDurations, renewed, writeDurations } from "./durations.js";
-import { exploredFiles, shuffled } from "./explored-files.js";
-import { everyFile, filesOf } from "./files.js";
-import { checkName, jobsOf, scriptsOf } from "./jobs.js";
-import { passedNames, readLedger } from "./ledger.js";
-import { killRunning } from "./measured.js";
-import { readModules } from "./modules.js";
-import { nearestTests } from "./nearest-tests.js";
-import { optionsOf, usage, UsageError, type Options } from "./options.js";
-import { jobsOfPart } from "./parts.js";
-import { sumOf } from "./results.js";
-import { runJobs } from "./run-jobs.js";
-import { runOverdue } from "./run-overdue.js";
-import { failuresOf, linesOf, type Summary } from "./summary.js";
-import { changedSince, commitsSince, treeOf } from "./tree.js";
+import { project } from "../lab/folders.ts";
+import { readDurations, renewed, writeDurations } from "./durations.ts";
+import { exploredFiles, shuffled } from "./explored-files.ts";
+import { everyFile, filesOf } from "./files.ts";
+import { checkName, jobsOf, scriptsOf } from "./jobs.ts";
+import { passedNames, readLedger } from "./ledger.ts";
+import { killRunning } from "./measured.ts";
+import { readModules } from "./modules.ts";
+import { nearestTests } from "./nearest-tests.ts";
+import { optionsOf, usage, UsageError, type Options } from "./options.ts";
+import { jobsOfPart } from "./parts.ts";
+import { sumOf } from "./results.ts";
+import { runJobs } from "./run-jobs.ts";
+import { runOverdue } from "./run-overdue.ts";
+import { failuresOf, linesOf, type Summary } from "./summary.ts";
+import { changedSince, commitsSince, treeOf } from "./tree.ts";
 
 interface Chosen {
   readonly files: readonly string[];

@@ -1,10 +1,10 @@
 /** Runs the process of a job to its end, and measures it. */
 import { spawn } from "node:child_process";
 import { closeSync, existsSync, openSync, readFileSync, statSync } from "node:fs";
-import { project } from "../lab/folders.js";
-import type { Duration } from "./durations.js";
-import type { Isolate } from "./namespaces.js";
-import type { Exit } from "./results.js";
+import { project } from "../lab/folders.ts";
+import type { Duration } from "./durations.ts";
+import type { Isolate } from "./namespaces.ts";
+import type { Exit } from "./results.ts";
 
 export interface Command {
   readonly argv: readonly string[];

@@ -1,7 +1,7 @@
 /** The modules of the checkout, and what each imports. The formatter writes all imports alike, so none is parsed. */
 import { readdirSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { project } from "../lab/folders.js";
+import { project } from "../lab/folders.ts";
 
 /** The text of each module, by its path in the checkout. */
 export type Modules = ReadonlyMap<string, string>;

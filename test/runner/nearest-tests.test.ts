@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { nearestTests } from "./nearest-tests.js";
+import { nearestTests } from "./nearest-tests.ts";
 
 const modules = new Map([
   ["src/rule.ts", 'import { plan } from "./plan.js";\nread("scripts/probe.sh");'],

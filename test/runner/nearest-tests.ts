@@ -3,8 +3,8 @@
  * planner or the command line that is most of them. Pure.
  */
 import { basename } from "node:path";
-import { tierOf } from "./files.js";
-import { importsOf, type Modules } from "./modules.js";
+import { tierOf } from "./files.ts";
+import { importsOf, type Modules } from "./modules.ts";
 
 const testsOfPages: readonly string[] = ["commands", "guides", "links", "words"].map(
   (name) => `test/repo/${name}.test.ts`,

@@ -1,8 +1,8 @@
 import { existsSync } from "node:fs";
 import { expect, test } from "vitest";
-import { filesOf, tierOf } from "./files.js";
-import * as lists from "./lists.js";
-import { needsOf, provideFor } from "./needs.js";
+import { filesOf, tierOf } from "./files.ts";
+import * as lists from "./lists.ts";
+import { needsOf, provideFor } from "./needs.ts";
 
 test("a file that lacks a program is named, no other one is, and each need is provided once", async () => {
   const asked: string[] = [];

@@ -6,11 +6,11 @@ import { installClients } from "../../scripts/test-clients.mjs";
 import { lifeEtcdLacks, otherEtcdLacks, testEtcdLacks } from "../../scripts/test-etcd.mjs";
 import { installOldEtcd } from "../../scripts/test-old-etcd.mjs";
 import { buildS3Server } from "../../scripts/test-s3.mjs";
-import prepareLabs from "../lab/before-all.js";
-import { project } from "../lab/folders.js";
-import { newestVersions } from "../support/etcd-binaries.js";
-import { tierOf } from "./files.js";
-import { provideProgram } from "./provide-program.js";
+import prepareLabs from "../lab/before-all.ts";
+import { project } from "../lab/folders.ts";
+import { newestVersions } from "../support/etcd-binaries.ts";
+import { tierOf } from "./files.ts";
+import { provideProgram } from "./provide-program.ts";
 
 /** @returns why it cannot be had, or nothing when it is there */
 type Provide = () => Promise<string | undefined> | string | undefined;
@@ -29,15 +29,15 @@ const byCall: Readonly<Record<string, Provide>> = {
   needNewestEtcd: () => otherEtcdLacks(newestVersions),
   needOldEtcd: installOldEtcd,
   startS3Server: () => buildS3Server(),
-  buildReleases: orReason(async () => (await import("../releases/releases.js")).buildReleases()),
-  buildLastRelease: orReason(async () => (await import("../releases/releases.js")).buildLastRelease()),
-  needNewestNpm: orReason(async () => (await import("../package/npms.js")).needNewestNpm()),
-  needOlderNpm: orReason(async () => (await import("../package/npms.js")).needOlderNpm()),
-  needActionlint: orReason(async () => (await import("../package/actionlint.js")).needActionlint()),
+  buildReleases: orReason(async () => (await import("../releases/releases.ts")).buildReleases()),
+  buildLastRelease: orReason(async () => (await import("../releases/releases.ts")).buildLastRelease()),
+  needNewestNpm: orReason(async () => (await import("../package/npms.ts")).needNewestNpm()),
+  needOlderNpm: orReason(async () => (await import("../package/npms.ts")).needOlderNpm()),
+  needActionlint: orReason(async () => (await import("../package/actionlint.ts")).needActionlint()),
   builtExecutable: orReason(async () => (await import("../../scripts/release-node.mjs")).releaseNode()),
-  needPorcupine: orReason(async () => (await import("../drill/porcupine.js")).needPorcupine()),
-  needTerraform: orReason(async () => (await import("../recipes/terraform.js")).needTerraform()),
-  needFlanneld: orReason(async () => (await import("../layouts/programs.js")).needFlanneld()),
+  needPorcupine: orReason(async () => (await import("../drill/porcupine.ts")).needPorcupine()),
+  needTerraform: orReason(async () => (await import("../recipes/terraform.ts")).needTerraform()),
+  needFlanneld: orReason(async () => (await import("../layouts/programs.ts")).needFlanneld()),
   releaseNode: orReason(async () => (await import("../../scripts/release-node.mjs")).releaseNode()),
 };
 

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { optionsOf } from "./options.js";
+import { optionsOf } from "./options.ts";
 
 test("words and flags may come in any order", () => {
   const options = optionsOf(["all", "lab/", "--minutes", "50", "adopt", "--since", "HEAD~2"]);

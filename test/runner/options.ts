@@ -1,7 +1,7 @@
 /** The command line of the runner. */
 import { parseArgs } from "node:util";
-import type { SetName } from "./files.js";
-import type { Part } from "./parts.js";
+import type { SetName } from "./files.ts";
+import type { Part } from "./parts.ts";
 
 export interface Options {
   readonly set: SetName;

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import type { Job } from "./jobs.js";
-import type { Entry } from "./ledger.js";
-import { jobsWithin, overdueFirst } from "./overdue.js";
+import type { Job } from "./jobs.ts";
+import type { Entry } from "./ledger.ts";
+import { jobsWithin, overdueFirst } from "./overdue.ts";
 
 const job = (name: string, expectedSeconds: number, files = [name]): Job => {
   return { kind: "tests", tier: "e2e", name, files, weight: 1, expectedSeconds };

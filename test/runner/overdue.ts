@@ -1,7 +1,7 @@
 /** The order of `test:all -- --minutes N`, in which short runs take every file in turn. Pure. */
-import type { Job } from "./jobs.js";
-import type { Entry } from "./ledger.js";
-import { coreSecondsOf } from "./parts.js";
+import type { Job } from "./jobs.ts";
+import type { Entry } from "./ledger.ts";
+import { coreSecondsOf } from "./parts.ts";
 
 /** Sorts before every date. */
 const never = "";

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
-import { readDurations } from "./durations.js";
-import { filesOf } from "./files.js";
-import { jobsOf, scriptsOf, type Job } from "./jobs.js";
-import { coreSecondsOf, jobsOfPart } from "./parts.js";
+import { readDurations } from "./durations.ts";
+import { filesOf } from "./files.ts";
+import { jobsOf, scriptsOf, type Job } from "./jobs.ts";
+import { coreSecondsOf, jobsOfPart } from "./parts.ts";
 
 const all = jobsOf(filesOf("all"), scriptsOf.all, readDurations());
 

@@ -1,5 +1,5 @@
 /** Splits a set into parts of about the same duration. Only the files and their committed durations decide. Pure. */
-import type { Job } from "./jobs.js";
+import type { Job } from "./jobs.ts";
 
 /** This is part `index` of `count`, counted from 1. */
 export interface Part {

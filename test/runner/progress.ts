@@ -1,6 +1,6 @@
 /** The unit tests are one long job, so it says meanwhile how far it is and what has failed. */
-import type { TestJob } from "./jobs.js";
-import { readReport } from "./report.js";
+import type { TestJob } from "./jobs.ts";
+import { readReport } from "./report.ts";
 
 const intervalMs = 10_000;
 

@@ -1,6 +1,6 @@
 import { fetchLists, install, isDebian, isHere } from "../../scripts/apt.mjs";
-import { packageOf } from "../support/programs.js";
-import { isRoot } from "./namespaces.js";
+import { packageOf } from "../support/programs.ts";
+import { isRoot } from "./namespaces.ts";
 
 /** Installs a program of the distribution, where this user can. @returns why it cannot be had, or nothing */
 export function provideProgram(name: string): string | undefined {

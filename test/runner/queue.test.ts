@@ -4,9 +4,9 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import type { Job } from "./jobs.js";
-import { fits, Queue } from "./queue.js";
-import { runInTurn } from "./schedule.js";
+import type { Job } from "./jobs.ts";
+import { fits, Queue } from "./queue.ts";
+import { runInTurn } from "./schedule.ts";
 
 function freshFolder() {
   const folder = mkdtempSync(join(tmpdir(), "quorate-queue-"));

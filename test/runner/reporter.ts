@@ -2,7 +2,7 @@
 import { relative } from "node:path";
 import type { SerializedError } from "vitest";
 import type { Reporter, TestModule } from "vitest/node";
-import { report } from "./report.js";
+import { report } from "./report.ts";
 
 /** The first lines of each message, joined. For a failed property, they contain its counterexample. */
 function reasonOf(errors: readonly SerializedError[] = []): string {

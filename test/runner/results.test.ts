@@ -1,8 +1,8 @@
 /** The summary of .ci/run must count every problem as a failure. */
 import { expect, test } from "vitest";
-import type { Line } from "./report.js";
-import { countFile, failuresOfJob, type Exit } from "./results.js";
-import { linesOf } from "./summary.js";
+import type { Line } from "./report.ts";
+import { countFile, failuresOfJob, type Exit } from "./results.ts";
+import { linesOf } from "./summary.ts";
 
 const file = "test/a.e2e.test.ts";
 const passes = { kind: "test", file, test: "a > works", state: "passed", why: "" } as const;

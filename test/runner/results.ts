@@ -1,5 +1,5 @@
 /** Judges a job by its report. Whatever did not run, did not complete, or failed without a message is a failure. */
-import type { Line } from "./report.js";
+import type { Line } from "./report.ts";
 
 /** stalled: the runner has killed it, because no test ended for a long time. */
 export type Exit = "ok" | "failed" | "stalled";

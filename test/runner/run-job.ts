@@ -2,17 +2,17 @@
 import { chmodSync, mkdirSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { project } from "../lab/folders.js";
-import type { Duration } from "./durations.js";
-import type { Tier } from "./files.js";
-import type { Job, TestJob } from "./jobs.js";
-import type { Entry } from "./ledger.js";
-import { downloadingFiles } from "./lists.js";
-import { runMeasured, type Measured } from "./measured.js";
-import { isRoot, type Isolate } from "./namespaces.js";
-import { showProgress } from "./progress.js";
-import { readReport, type Line } from "./report.js";
-import { countFile, failuresOfJob, sumOf, type Count } from "./results.js";
+import { project } from "../lab/folders.ts";
+import type { Duration } from "./durations.ts";
+import type { Tier } from "./files.ts";
+import type { Job, TestJob } from "./jobs.ts";
+import type { Entry } from "./ledger.ts";
+import { downloadingFiles } from "./lists.ts";
+import { runMeasured, type Measured } from "./measured.ts";
+import { isRoot, type Isolate } from "./namespaces.ts";
+import { showProgress } from "./progress.ts";
+import { readReport, type Line } from "./report.ts";
+import { countFile, failuresOfJob, sumOf, type Count } from "./results.ts";
 
 export type Result = Pick<Entry, "name" | "result" | "wallSeconds" | "cpuSeconds">;
 

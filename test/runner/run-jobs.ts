@@ -1,17 +1,17 @@
 /** Provides what jobs need, runs them, prints each result, and adds it to the ledger. */
 import { readFileSync } from "node:fs";
 import { relative } from "node:path";
-import { project } from "../lab/folders.js";
-import type { Job } from "./jobs.js";
-import { append } from "./ledger.js";
-import { findIsolation } from "./namespaces.js";
-import { provideFor } from "./needs.js";
-import { Queue } from "./queue.js";
-import { sumOf, type Count } from "./results.js";
-import { needsNamespace, runJob, type Outcome, type Result } from "./run-job.js";
-import { runInTurn } from "./schedule.js";
-import type { Summary } from "./summary.js";
-import { headOf, treeOf } from "./tree.js";
+import { project } from "../lab/folders.ts";
+import type { Job } from "./jobs.ts";
+import { append } from "./ledger.ts";
+import { findIsolation } from "./namespaces.ts";
+import { provideFor } from "./needs.ts";
+import { Queue } from "./queue.ts";
+import { sumOf, type Count } from "./results.ts";
+import { needsNamespace, runJob, type Outcome, type Result } from "./run-job.ts";
+import { runInTurn } from "./schedule.ts";
+import type { Summary } from "./summary.ts";
+import { headOf, treeOf } from "./tree.ts";
 
 export interface Run {
   /** The hash of the tree from which `dist` was built. */

@@ -1,11 +1,11 @@
 /** `test:all -- --minutes N`: runs the most overdue jobs in rounds, until no further one fits. */
 import { availableParallelism } from "node:os";
-import type { Job } from "./jobs.js";
-import { readLedger } from "./ledger.js";
-import { jobsWithin, overdueFirst } from "./overdue.js";
-import { sumOf } from "./results.js";
-import { runJobs, type Run } from "./run-jobs.js";
-import type { Summary } from "./summary.js";
+import type { Job } from "./jobs.ts";
+import { readLedger } from "./ledger.ts";
+import { jobsWithin, overdueFirst } from "./overdue.ts";
+import { sumOf } from "./results.ts";
+import { runJobs, type Run } from "./run-jobs.ts";
+import type { Summary } from "./summary.ts";
 
 /** A round installs only what its own jobs need. A machine that is faster than the durations gets further rounds. */
 export async function runOverdue(jobs: readonly Job[], run: Run): Promise<Summary> {

@@ -1,6 +1,6 @@
 /** Takes jobs through the machine's queue, in their order. */
-import type { Job } from "./jobs.js";
-import type { Queue } from "./queue.js";
+import type { Job } from "./jobs.ts";
+import type { Queue } from "./queue.ts";
 
 export interface Schedule {
   readonly queue: Pick<Queue, "enter">;

@@ -1,8 +1,8 @@
 /** The last lines of a run. */
-import type { Job } from "./jobs.js";
-import type { Lack } from "./needs.js";
-import type { Options } from "./options.js";
-import type { Count } from "./results.js";
+import type { Job } from "./jobs.ts";
+import type { Lack } from "./needs.ts";
+import type { Options } from "./options.ts";
+import type { Count } from "./results.ts";
 
 export interface Summary extends Count {
   readonly lacks: ReadonlyMap<string, Lack>;

@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
-import { attempt } from "../fake/attempt.js";
-import { fakeOperator, FakeWorld } from "../fake/fake-world.js";
-import { sampleSpec } from "../fake/sample-spec.js";
-import { Scenario } from "./scenario.js";
+import { attempt } from "../fake/attempt.ts";
+import { fakeOperator, FakeWorld } from "../fake/fake-world.ts";
+import { sampleSpec } from "../fake/sample-spec.ts";
+import { Scenario } from "./scenario.ts";
 
 describe("up with missing or foreign data", () => {
   it("reports data of another cluster, and moves it aside only with --move-aside", async () => {

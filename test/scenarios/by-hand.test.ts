@@ -1,8 +1,8 @@
 /** The member list was changed with etcdctl. */
 import { describe, expect, it } from "vitest";
-import { memberIdOf } from "../../src/adapters/etcd/identity.js";
-import { only } from "./changes.js";
-import { Scenario } from "./scenario.js";
+import { memberIdOf } from "../../src/adapters/etcd/identity.ts";
+import { only } from "./changes.ts";
+import { Scenario } from "./scenario.ts";
 
 const idsIn = ({ world }: Scenario): string[] =>
   world.spec.members.map(({ peer }) => memberIdOf([peer.url], world.spec.token));

@@ -1,7 +1,7 @@
 /** Each change on one page: the steps, the quorum after each stage, and the state of the members. */
 import { describe, expect, it } from "vitest";
-import { changes } from "./changes.js";
-import { Scenario } from "./scenario.js";
+import { changes } from "./changes.ts";
+import { Scenario } from "./scenario.ts";
 
 describe("a change to a running cluster", () => {
   it.each(changes)("is applied completely by one run: $label", { timeout: 120_000 }, async (change) => {

@@ -1,8 +1,8 @@
 /** Changes to a running cluster: the cluster file before and after, and events between the two. */
-import type { AttemptOptions } from "../fake/attempt.js";
-import type { FakeWorld } from "../fake/fake-world.js";
-import { sampleSpec, type SampleSpecOptions } from "../fake/sample-spec.js";
-import type { Endpoint, Spec } from "../../src/cluster-file/spec.js";
+import type { AttemptOptions } from "../fake/attempt.ts";
+import type { FakeWorld } from "../fake/fake-world.ts";
+import { sampleSpec, type SampleSpecOptions } from "../fake/sample-spec.ts";
+import type { Endpoint, Spec } from "../../src/cluster-file/spec.ts";
 
 export interface Change {
   readonly label: string;

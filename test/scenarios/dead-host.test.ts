@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
-import { attempt } from "../fake/attempt.js";
-import { FakeWorld } from "../fake/fake-world.js";
-import { sampleSpec } from "../fake/sample-spec.js";
+import { attempt } from "../fake/attempt.ts";
+import { FakeWorld } from "../fake/fake-world.ts";
+import { sampleSpec } from "../fake/sample-spec.ts";
 
 it("no step of a replacement asks the member whose host is dead", async () => {
   const four = sampleSpec({ members: 4 });

@@ -1,8 +1,8 @@
 /** `quorate destroy` removes everything that quorate installed on a host, and nothing else. */
 import { describe, expect, it } from "vitest";
-import { Killed } from "../fake/killed.js";
-import { sampleSpec } from "../fake/sample-spec.js";
-import { Scenario } from "./scenario.js";
+import { Killed } from "../fake/killed.ts";
+import { sampleSpec } from "../fake/sample-spec.ts";
+import { Scenario } from "./scenario.ts";
 
 const unit = { mode: "0644", owner: "root", group: "root" };
 const filesOf = (scenario: Scenario, folder: string): string[][] =>

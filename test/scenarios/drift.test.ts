@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { Scenario } from "./scenario.js";
+import { Scenario } from "./scenario.ts";
 
 const root = { mode: "0644", owner: "root", group: "root" };
 

@@ -1,14 +1,14 @@
 /** What `plan` and `up` make of systemd's drop-ins on quorate's own units. */
 import { describe, expect, it } from "vitest";
-import type { Spec } from "../../src/cluster-file/spec.js";
-import { status } from "../../src/jobs/status/status.js";
-import { worldContext } from "../../src/jobs/connect/world-context.js";
-import { nothingToDo } from "../../src/render/plan-text.js";
-import { attempt, type Attempt } from "../fake/attempt.js";
-import { restore, running } from "../fake/restoring.js";
-import { addDropIn, dropInPath, removeDropIn, replaceCommand, restartByHand } from "../fake/with-drop-in.js";
-import { only } from "./changes.js";
-import { Scenario } from "./scenario.js";
+import type { Spec } from "../../src/cluster-file/spec.ts";
+import { status } from "../../src/jobs/status/status.ts";
+import { worldContext } from "../../src/jobs/connect/world-context.ts";
+import { nothingToDo } from "../../src/render/plan-text.ts";
+import { attempt, type Attempt } from "../fake/attempt.ts";
+import { restore, running } from "../fake/restoring.ts";
+import { addDropIn, dropInPath, removeDropIn, replaceCommand, restartByHand } from "../fake/with-drop-in.ts";
+import { only } from "./changes.ts";
+import { Scenario } from "./scenario.ts";
 
 const secure = (names: string): Spec => only(names, { tls: true });
 const three = secure("abc");

@@ -1,9 +1,9 @@
 /** Failures of members, and jumps of the operator's clock, during a rolling restart. */
 import { describe, expect, it } from "vitest";
-import { attempt } from "../fake/attempt.js";
-import { FakeWorld } from "../fake/fake-world.js";
-import { only } from "./changes.js";
-import { changed, formed } from "./setting-changed.js";
+import { attempt } from "../fake/attempt.ts";
+import { FakeWorld } from "../fake/fake-world.ts";
+import { only } from "./changes.ts";
+import { changed, formed } from "./setting-changed.ts";
 
 describe("a rolling restart during which two of three members stop", () => {
   const losses: readonly [string, (world: FakeWorld, name: string) => void, string][] = [

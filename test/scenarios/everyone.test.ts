@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
-import { attempt } from "../fake/attempt.js";
-import { FakeWorld } from "../fake/fake-world.js";
-import { only } from "./changes.js";
-import { Scenario } from "./scenario.js";
+import { attempt } from "../fake/attempt.ts";
+import { FakeWorld } from "../fake/fake-world.ts";
+import { only } from "./changes.ts";
+import { Scenario } from "./scenario.ts";
 
 /** Two of three members were taken out of the file, but `up` was not run since: the records still have them. */
 describe("stop and destroy with a file that has only one of three running members", () => {

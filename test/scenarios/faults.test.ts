@@ -4,17 +4,17 @@
  * the same state as an undisturbed one.
  */
 import { describe, expect, it } from "vitest";
-import type { Facts } from "../../src/engine/observe/facts.js";
-import { isLive, isVoter } from "../../src/engine/observe/quorum.js";
-import type { Goal } from "../../src/engine/plan/plan.js";
-import { attempt, factsNow, type Attempt, type AttemptOptions } from "../fake/attempt.js";
-import type { FakeMachine } from "../fake/fake-machine.js";
-import { FakeWorld } from "../fake/fake-world.js";
-import { sampleSpec } from "../fake/sample-spec.js";
-import { changes, type Change } from "./changes.js";
-import { cutOff, losesPower, type HostFault } from "./host-faults.js";
-import { withAnyLeader } from "./reference.js";
-import { seed, spreadPoints } from "../support/matrix.js";
+import type { Facts } from "../../src/engine/observe/facts.ts";
+import { isLive, isVoter } from "../../src/engine/observe/quorum.ts";
+import type { Goal } from "../../src/engine/plan/plan.ts";
+import { attempt, factsNow, type Attempt, type AttemptOptions } from "../fake/attempt.ts";
+import type { FakeMachine } from "../fake/fake-machine.ts";
+import { FakeWorld } from "../fake/fake-world.ts";
+import { sampleSpec } from "../fake/sample-spec.ts";
+import { changes, type Change } from "./changes.ts";
+import { cutOff, losesPower, type HostFault } from "./host-faults.ts";
+import { withAnyLeader } from "./reference.ts";
+import { seed, spreadPoints } from "../support/matrix.ts";
 
 interface FaultedChange extends Change {
   readonly goal?: Goal;

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { Scenario } from "./scenario.js";
+import { Scenario } from "./scenario.ts";
 
 describe("the first up", () => {
   it("creates a cluster on three new hosts, and a second run has nothing to do", async () => {

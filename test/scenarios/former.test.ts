@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { attempt } from "../fake/attempt.js";
-import { only } from "./changes.js";
-import { Scenario } from "./scenario.js";
+import { attempt } from "../fake/attempt.ts";
+import { only } from "./changes.ts";
+import { Scenario } from "./scenario.ts";
 
 /** A cluster in which the host of c failed, and d replaced it. */
 async function replaced(): Promise<Scenario> {

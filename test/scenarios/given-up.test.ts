@@ -1,10 +1,10 @@
 /** Downgrades and upgrades that were reverted or interrupted: the next run completes or cancels them. */
 import { describe, expect, it } from "vitest";
-import { EtcdError, type Member } from "../../src/adapters/etcd/cluster.js";
-import { allowDowngrade } from "../../src/engine/steps/allow-downgrade.js";
-import { Killed } from "../fake/killed.js";
-import { sampleSpec } from "../fake/sample-spec.js";
-import { Scenario } from "./scenario.js";
+import { EtcdError, type Member } from "../../src/adapters/etcd/cluster.ts";
+import { allowDowngrade } from "../../src/engine/steps/allow-downgrade.ts";
+import { Killed } from "../fake/killed.ts";
+import { sampleSpec } from "../fake/sample-spec.ts";
+import { Scenario } from "./scenario.ts";
 
 const of = (version: string | undefined): ReturnType<typeof sampleSpec> => sampleSpec({ version, tls: false });
 const versions = ({ world }: Scenario): (string | undefined)[] =>

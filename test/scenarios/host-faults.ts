@@ -1,5 +1,5 @@
 /** Faults of a simulated host. */
-import type { FakeMachine } from "../fake/fake-machine.js";
+import type { FakeMachine } from "../fake/fake-machine.ts";
 
 export interface HostFault {
   readonly label: string;

@@ -1,9 +1,9 @@
 /** The disk of c hangs: it gives its status and keeps its connections, but applies no proposal. */
 import { describe, expect, it } from "vitest";
-import { formatQuorum, observedQuorum } from "../../src/engine/observe/quorum.js";
-import { attempt, type Attempt, type AttemptOptions } from "../fake/attempt.js";
-import { FakeWorld } from "../fake/fake-world.js";
-import { sampleSpec } from "../fake/sample-spec.js";
+import { formatQuorum, observedQuorum } from "../../src/engine/observe/quorum.ts";
+import { attempt, type Attempt, type AttemptOptions } from "../fake/attempt.ts";
+import { FakeWorld } from "../fake/fake-world.ts";
+import { sampleSpec } from "../fake/sample-spec.ts";
 
 async function running(members = 3): Promise<FakeWorld> {
   const world = new FakeWorld(sampleSpec({ members }));

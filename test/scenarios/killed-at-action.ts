@@ -1,7 +1,7 @@
 /** Kills quorate in the middle of a step. */
-import { attempt, type Attempt, type AttemptOptions } from "../fake/attempt.js";
-import type { FakeSession, FakeWorld } from "../fake/fake-world.js";
-import { Killed } from "../fake/killed.js";
+import { attempt, type Attempt, type AttemptOptions } from "../fake/attempt.ts";
+import type { FakeSession, FakeWorld } from "../fake/fake-world.ts";
+import { Killed } from "../fake/killed.ts";
 
 export function die(session: FakeSession): never {
   session.kill();

@@ -1,13 +1,13 @@
 /** Kills quorate at every step boundary of every change. The next runs must reach the state of an undisturbed run. */
 import { describe, expect, it } from "vitest";
-import type { Facts } from "../../src/engine/observe/facts.js";
-import { quorum } from "../../src/engine/observe/quorum.js";
-import { attempt, factsNow, type Attempt } from "../fake/attempt.js";
-import { FakeWorld } from "../fake/fake-world.js";
-import { spread, spreadPoints } from "../support/matrix.js";
-import { changes, type Change } from "./changes.js";
-import { die, killedAtAction } from "./killed-at-action.js";
-import { withAnyLeader } from "./reference.js";
+import type { Facts } from "../../src/engine/observe/facts.ts";
+import { quorum } from "../../src/engine/observe/quorum.ts";
+import { attempt, factsNow, type Attempt } from "../fake/attempt.ts";
+import { FakeWorld } from "../fake/fake-world.ts";
+import { spread, spreadPoints } from "../support/matrix.ts";
+import { changes, type Change } from "./changes.ts";
+import { die, killedAtAction } from "./killed-at-action.ts";
+import { withAnyLeader } from "./reference.ts";
 
 async function prepareWorld({ from, to, prepare }: Change): Promise<FakeWorld> {
   const world = new FakeWorld(from);

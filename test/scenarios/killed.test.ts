@@ -1,12 +1,12 @@
 import { describe, expect, it } from "vitest";
-import { attempt, factsNow, type Attempt } from "../fake/attempt.js";
-import { FakeWorld } from "../fake/fake-world.js";
-import { sampleSpec, type SampleSpecOptions } from "../fake/sample-spec.js";
-import type { Goal } from "../../src/engine/plan/plan.js";
-import { die, killedAtAction } from "./killed-at-action.js";
-import { spreadPoints } from "../support/matrix.js";
-import { Scenario } from "./scenario.js";
-import { formedFacts, withAnyLeader } from "./reference.js";
+import { attempt, factsNow, type Attempt } from "../fake/attempt.ts";
+import { FakeWorld } from "../fake/fake-world.ts";
+import { sampleSpec, type SampleSpecOptions } from "../fake/sample-spec.ts";
+import type { Goal } from "../../src/engine/plan/plan.ts";
+import { die, killedAtAction } from "./killed-at-action.ts";
+import { spreadPoints } from "../support/matrix.ts";
+import { Scenario } from "./scenario.ts";
+import { formedFacts, withAnyLeader } from "./reference.ts";
 
 /** Runs quorate twice after it was killed: the first run must complete the work, and the second have nothing to do. */
 async function runToCompletion(world: FakeWorld, goal: Goal = "running"): Promise<Attempt[]> {

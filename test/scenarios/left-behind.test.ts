@@ -1,10 +1,10 @@
 /** `quorate destroy` finds everything that quorate installed, also on hosts and in folders that left the file. */
 import { describe, expect, it } from "vitest";
-import type { PathsSpec, Spec } from "../../src/cluster-file/spec.js";
-import { nothingToDo } from "../../src/render/plan-text.js";
-import { sampleSpec } from "../fake/sample-spec.js";
-import { only } from "./changes.js";
-import { Scenario } from "./scenario.js";
+import type { PathsSpec, Spec } from "../../src/cluster-file/spec.ts";
+import { nothingToDo } from "../../src/render/plan-text.ts";
+import { sampleSpec } from "../fake/sample-spec.ts";
+import { only } from "./changes.ts";
+import { Scenario } from "./scenario.ts";
 
 const at = (paths: Partial<PathsSpec>): Spec => {
   const spec = sampleSpec();

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { sampleSpec } from "../fake/sample-spec.js";
-import { Scenario } from "./scenario.js";
+import { sampleSpec } from "../fake/sample-spec.ts";
+import { Scenario } from "./scenario.ts";
 
 const of = (version: string, settings: Readonly<Record<string, string>> = {}): ReturnType<typeof sampleSpec> =>
   sampleSpec({ version, tls: false, settings });

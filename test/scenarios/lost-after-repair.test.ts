@@ -1,26 +1,26 @@
 /** A host is lost at each stage after restored or recovered data serves. The operator then does what is advised. */
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { writeEmptyDatabase } from "../../src/data/salvage/data-folder.js";
-import { inWorkFolder } from "../../src/base/files/work-folder.js";
-import { again, byHand } from "../../src/base/errors/advice.js";
-import { generally } from "../../src/base/errors/instructions.js";
-import { followChange } from "../../src/cli/follow-change.js";
-import type { ChangeOptions } from "../../src/jobs/run/options.js";
-import { demandSuccess, type ChangeResult } from "../../src/jobs/run/result.js";
-import { up } from "../../src/jobs/up/up.js";
-import type { Context } from "../../src/jobs/connect/context.js";
-import { restore } from "../../src/jobs/restore/restore.js";
-import type { RestoreOptions } from "../../src/jobs/restore/options.js";
-import { recover } from "../../src/jobs/recover/recover.js";
-import { worldContext } from "../../src/jobs/connect/world-context.js";
-import { fakeTerminal } from "../cli/fake-terminal.js";
-import { ClientsWorld } from "../fake/clients/clients-world.js";
-import type { FakeWorld } from "../fake/fake-world.js";
-import { adoptedNodes } from "../fake/kubeadm/kubeadm-world.js";
-import { running } from "../fake/restoring.js";
-import { only } from "./changes.js";
-import { continuation, ofFailedRun } from "../../src/engine/apply/rest-of-repair.js";
+import { writeEmptyDatabase } from "../../src/data/salvage/data-folder.ts";
+import { inWorkFolder } from "../../src/base/files/work-folder.ts";
+import { again, byHand } from "../../src/base/errors/advice.ts";
+import { generally } from "../../src/base/errors/instructions.ts";
+import { followChange } from "../../src/cli/follow-change.ts";
+import type { ChangeOptions } from "../../src/jobs/run/options.ts";
+import { demandSuccess, type ChangeResult } from "../../src/jobs/run/result.ts";
+import { up } from "../../src/jobs/up/up.ts";
+import type { Context } from "../../src/jobs/connect/context.ts";
+import { restore } from "../../src/jobs/restore/restore.ts";
+import type { RestoreOptions } from "../../src/jobs/restore/options.ts";
+import { recover } from "../../src/jobs/recover/recover.ts";
+import { worldContext } from "../../src/jobs/connect/world-context.ts";
+import { fakeTerminal } from "../cli/fake-terminal.ts";
+import { ClientsWorld } from "../fake/clients/clients-world.ts";
+import type { FakeWorld } from "../fake/fake-world.ts";
+import { adoptedNodes } from "../fake/kubeadm/kubeadm-world.ts";
+import { running } from "../fake/restoring.ts";
+import { only } from "./changes.ts";
+import { continuation, ofFailedRun } from "../../src/engine/apply/rest-of-repair.ts";
 
 type Job = (context: Context, options: ChangeOptions) => Promise<ChangeResult>;
 

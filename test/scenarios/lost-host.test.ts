@@ -1,11 +1,11 @@
 import { describe, expect, it } from "vitest";
-import { attempt, factsNow } from "../fake/attempt.js";
-import { FakeWorld } from "../fake/fake-world.js";
-import { sampleSpec } from "../fake/sample-spec.js";
-import { cutOff, losesPower } from "./host-faults.js";
-import { spread } from "../support/matrix.js";
-import { formedFacts, withAnyLeader } from "./reference.js";
-import { Scenario } from "./scenario.js";
+import { attempt, factsNow } from "../fake/attempt.ts";
+import { FakeWorld } from "../fake/fake-world.ts";
+import { sampleSpec } from "../fake/sample-spec.ts";
+import { cutOff, losesPower } from "./host-faults.ts";
+import { spread } from "../support/matrix.ts";
+import { formedFacts, withAnyLeader } from "./reference.ts";
+import { Scenario } from "./scenario.ts";
 
 const losses = [losesPower("loses its power"), cutOff("cannot be reached any more")];
 

@@ -1,13 +1,13 @@
 /** `quorate stop MEMBER` stops one member, and the hosts record that. */
 import { describe, expect, it } from "vitest";
-import { standingStop } from "../../src/engine/observe/stop-record.js";
-import { observe } from "../../src/engine/observe/observe.js";
-import { attempt, type Attempt, type AttemptOptions } from "../fake/attempt.js";
-import { FakeWorld } from "../fake/fake-world.js";
-import { adoptedNodes } from "../fake/kubeadm/kubeadm-world.js";
-import { sampleSpec } from "../fake/sample-spec.js";
-import { die } from "./killed-at-action.js";
-import { restore, running as withBackup } from "../fake/restoring.js";
+import { standingStop } from "../../src/engine/observe/stop-record.ts";
+import { observe } from "../../src/engine/observe/observe.ts";
+import { attempt, type Attempt, type AttemptOptions } from "../fake/attempt.ts";
+import { FakeWorld } from "../fake/fake-world.ts";
+import { adoptedNodes } from "../fake/kubeadm/kubeadm-world.ts";
+import { sampleSpec } from "../fake/sample-spec.ts";
+import { die } from "./killed-at-action.ts";
+import { restore, running as withBackup } from "../fake/restoring.ts";
 
 async function running(): Promise<FakeWorld> {
   const world = new FakeWorld(sampleSpec());

@@ -1,16 +1,16 @@
 /** `quorate up` moves a member's files, or gives them to another user, when the cluster file says so. */
 import { describe, expect, it } from "vitest";
-import type { HostAction } from "../../src/adapters/host/host.js";
-import type { PathsSpec, Spec } from "../../src/cluster-file/spec.js";
-import { walOf } from "../../src/engine/observe/data-layout.js";
-import { summary } from "../../src/render/plan-text.js";
-import { attempt, type Attempt, type AttemptOptions } from "../fake/attempt.js";
-import type { FakeMachine } from "../fake/fake-machine.js";
-import { FakeWorld } from "../fake/fake-world.js";
-import { killedIn, restore, running } from "../fake/restoring.js";
-import { sampleSpec } from "../fake/sample-spec.js";
-import { spreadPoints } from "../support/matrix.js";
-import { die, killedAtAction } from "./killed-at-action.js";
+import type { HostAction } from "../../src/adapters/host/host.ts";
+import type { PathsSpec, Spec } from "../../src/cluster-file/spec.ts";
+import { walOf } from "../../src/engine/observe/data-layout.ts";
+import { summary } from "../../src/render/plan-text.ts";
+import { attempt, type Attempt, type AttemptOptions } from "../fake/attempt.ts";
+import type { FakeMachine } from "../fake/fake-machine.ts";
+import { FakeWorld } from "../fake/fake-world.ts";
+import { killedIn, restore, running } from "../fake/restoring.ts";
+import { sampleSpec } from "../fake/sample-spec.ts";
+import { spreadPoints } from "../support/matrix.ts";
+import { die, killedAtAction } from "./killed-at-action.ts";
 
 const first = sampleSpec();
 const old = "/var/lib/etcd";

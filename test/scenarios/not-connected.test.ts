@@ -1,9 +1,9 @@
 /** A member without connections after its restart gets its earlier settings back, and no other is restarted. */
 import { describe, expect, it } from "vitest";
-import { attempt, factsNow } from "../fake/attempt.js";
-import { FakeWorld } from "../fake/fake-world.js";
-import { sampleSpec } from "../fake/sample-spec.js";
-import { changed, formed } from "./setting-changed.js";
+import { attempt, factsNow } from "../fake/attempt.ts";
+import { FakeWorld } from "../fake/fake-world.ts";
+import { sampleSpec } from "../fake/sample-spec.ts";
+import { changed, formed } from "./setting-changed.ts";
 
 const processes = (world: FakeWorld): Record<string, unknown> =>
   Object.fromEntries(world.machines.map(({ name, supervisor }) => [name, supervisor.process]));

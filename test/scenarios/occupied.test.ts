@@ -1,10 +1,10 @@
 /** Hosts whose unit and data belong to another cluster, which a second cluster file must not damage. */
 import { describe, expect, it } from "vitest";
-import type { Spec } from "../../src/cluster-file/spec.js";
-import { attempt, type Attempt } from "../fake/attempt.js";
-import { FakeWorld, fakeOperator } from "../fake/fake-world.js";
-import { sampleSpec } from "../fake/sample-spec.js";
-import { only } from "./changes.js";
+import type { Spec } from "../../src/cluster-file/spec.ts";
+import { attempt, type Attempt } from "../fake/attempt.ts";
+import { FakeWorld, fakeOperator } from "../fake/fake-world.ts";
+import { sampleSpec } from "../fake/sample-spec.ts";
+import { only } from "./changes.ts";
 
 const found = ({ plan }: Attempt): string[] =>
   plan?.problems.map(({ severity, code, member }) => `${severity} ${code} ${member}`) ?? [];

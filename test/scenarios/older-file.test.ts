@@ -3,11 +3,11 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test, vi } from "vitest";
-import type { Spec } from "../../src/cluster-file/spec.js";
-import { plan, survey } from "../../src/index.js";
-import { attempt } from "../fake/attempt.js";
-import { FakeWorld } from "../fake/fake-world.js";
-import { sampleSpec } from "../fake/sample-spec.js";
+import type { Spec } from "../../src/cluster-file/spec.ts";
+import { plan, survey } from "../../src/index.ts";
+import { attempt } from "../fake/attempt.ts";
+import { FakeWorld } from "../fake/fake-world.ts";
+import { sampleSpec } from "../fake/sample-spec.ts";
 
 const textOf = ({ name, members }: Spec): string =>
   `name: ${name}\nmembers:\n${members.map((member) => `  ${member.name}: ${member.address}\n`).join("")}`;

@@ -1,10 +1,10 @@
 /** `paths.data` or `paths.wal` is changed in the file of a cluster that has data. */
 import { describe, expect, it } from "vitest";
-import type { PathsSpec, Spec } from "../../src/cluster-file/spec.js";
-import { attempt } from "../fake/attempt.js";
-import type { FakeFiles } from "../fake/fake-files.js";
-import { FakeWorld } from "../fake/fake-world.js";
-import { sampleSpec } from "../fake/sample-spec.js";
+import type { PathsSpec, Spec } from "../../src/cluster-file/spec.ts";
+import { attempt } from "../fake/attempt.ts";
+import type { FakeFiles } from "../fake/fake-files.ts";
+import { FakeWorld } from "../fake/fake-world.ts";
+import { sampleSpec } from "../fake/sample-spec.ts";
 
 const at = (paths: Partial<PathsSpec>): Spec => {
   const spec = sampleSpec();

@@ -1,13 +1,13 @@
 /** Every goal that changes a host first establishes that the members are quorate's, and no rescue is refused for it. */
 import { describe, expect, it } from "vitest";
-import type { Reachable } from "../../src/adapters/host/host.js";
-import { goals, type Goal } from "../../src/engine/plan/goals/goals.js";
-import { planOf, survey, type PlanOptions, type Survey } from "../../src/jobs/run/survey/survey.js";
-import { markerText } from "../../src/engine/observe/member-marker.js";
-import { kubeadmPod } from "../adopt/layouts.js";
-import { attempt } from "../fake/attempt.js";
-import { FakeWorld } from "../fake/fake-world.js";
-import { sampleSpec } from "../fake/sample-spec.js";
+import type { Reachable } from "../../src/adapters/host/host.ts";
+import { goals, type Goal } from "../../src/engine/plan/goals/goals.ts";
+import { planOf, survey, type PlanOptions, type Survey } from "../../src/jobs/run/survey/survey.ts";
+import { markerText } from "../../src/engine/observe/member-marker.ts";
+import { kubeadmPod } from "../adopt/layouts.ts";
+import { attempt } from "../fake/attempt.ts";
+import { FakeWorld } from "../fake/fake-world.ts";
+import { sampleSpec } from "../fake/sample-spec.ts";
 
 const spec = sampleSpec();
 const unit = "/etc/systemd/system/etcd.service";

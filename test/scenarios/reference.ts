@@ -1,8 +1,8 @@
 /** The state of a cluster after an undisturbed run, for comparison. */
-import type { Facts } from "../../src/engine/observe/facts.js";
-import { attempt, factsNow } from "../fake/attempt.js";
-import { FakeWorld } from "../fake/fake-world.js";
-import type { Spec } from "../../src/cluster-file/spec.js";
+import type { Facts } from "../../src/engine/observe/facts.ts";
+import { attempt, factsNow } from "../fake/attempt.ts";
+import { FakeWorld } from "../fake/fake-world.ts";
+import type { Spec } from "../../src/cluster-file/spec.ts";
 
 /** The facts with the number of leaders instead of the leader, because any member may be elected. */
 export function withAnyLeader(facts: Facts): Facts & { readonly leaders: number } {

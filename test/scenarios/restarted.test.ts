@@ -1,9 +1,9 @@
 /** `quorate restart` restarts members with their current settings. */
 import { describe, expect, it } from "vitest";
-import { attempt, type Attempt } from "../fake/attempt.js";
-import { FakeWorld } from "../fake/fake-world.js";
-import { sampleSpec } from "../fake/sample-spec.js";
-import { die } from "./killed-at-action.js";
+import { attempt, type Attempt } from "../fake/attempt.ts";
+import { FakeWorld } from "../fake/fake-world.ts";
+import { sampleSpec } from "../fake/sample-spec.ts";
+import { die } from "./killed-at-action.ts";
 
 const goal = "restarted";
 

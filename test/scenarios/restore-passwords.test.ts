@@ -1,11 +1,11 @@
 import { expect, it } from "vitest";
-import type { Spec } from "../../src/cluster-file/spec.js";
-import { userDeviations } from "../../src/engine/conformance/users.js";
-import type { Observation } from "../../src/engine/observe/observation.js";
-import { FakePasswords } from "../fake/fake-passwords.js";
-import { CountingWorld, restore } from "../fake/restoring.js";
-import { sampleSpec } from "../fake/sample-spec.js";
-import { withAuth } from "./changes.js";
+import type { Spec } from "../../src/cluster-file/spec.ts";
+import { userDeviations } from "../../src/engine/conformance/users.ts";
+import type { Observation } from "../../src/engine/observe/observation.ts";
+import { FakePasswords } from "../fake/fake-passwords.ts";
+import { CountingWorld, restore } from "../fake/restoring.ts";
+import { sampleSpec } from "../fake/sample-spec.ts";
+import { withAuth } from "./changes.ts";
 
 const spec = withAuth(sampleSpec());
 const why = "the password of the user app cannot be used: /secrets/app: the file cannot be read";

@@ -1,18 +1,18 @@
 /** Restores on the fake world, with a fault at every step boundary. */
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
-import { fenceAddress } from "../../src/cluster-file/fence.js";
-import { restoreDeviations } from "../../src/engine/conformance/restored.js";
-import { plannedClusterId } from "../../src/engine/observe/facts-of.js";
-import { keptPath, restoreRecordPath } from "../../src/engine/observe/restore-record.js";
-import { survey } from "../../src/jobs/run/survey/survey.js";
-import { mayHaveUnfinishedRepair } from "../../src/jobs/status/unfinished-run.js";
-import { attempt, type Attempt, type AttemptOptions } from "../fake/attempt.js";
-import { placeOf, readIdentity, writeIdentity } from "../fake/fake-identity.js";
-import type { FakeWorld } from "../fake/fake-world.js";
-import { CountingWorld, killedIn, restore, running, undo } from "../fake/restoring.js";
-import { sampleSpec, type SampleSpecOptions } from "../fake/sample-spec.js";
-import { spreadPoints } from "../support/matrix.js";
+import { fenceAddress } from "../../src/cluster-file/fence.ts";
+import { restoreDeviations } from "../../src/engine/conformance/restored.ts";
+import { plannedClusterId } from "../../src/engine/observe/facts-of.ts";
+import { keptPath, restoreRecordPath } from "../../src/engine/observe/restore-record.ts";
+import { survey } from "../../src/jobs/run/survey/survey.ts";
+import { mayHaveUnfinishedRepair } from "../../src/jobs/status/unfinished-run.ts";
+import { attempt, type Attempt, type AttemptOptions } from "../fake/attempt.ts";
+import { placeOf, readIdentity, writeIdentity } from "../fake/fake-identity.ts";
+import type { FakeWorld } from "../fake/fake-world.ts";
+import { CountingWorld, killedIn, restore, running, undo } from "../fake/restoring.ts";
+import { sampleSpec, type SampleSpecOptions } from "../fake/sample-spec.ts";
+import { spreadPoints } from "../support/matrix.ts";
 
 const codes = ({ plan, error, report }: Attempt): unknown[] =>
   [...(plan?.problems ?? []), error, report?.failure].flatMap((one) => one?.code ?? []);

@@ -1,10 +1,10 @@
 /** A sequence of events and quorate runs in a fake world, with a transcript that is compared with a golden file. */
 import { expect } from "vitest";
-import { attempt, factsNow, type Attempt, type AttemptOptions } from "../fake/attempt.js";
-import type { Spec } from "../../src/cluster-file/spec.js";
-import { FakeWorld } from "../fake/fake-world.js";
-import { sampleSpec, type SampleSpecOptions } from "../fake/sample-spec.js";
-import { attemptLines, factLines } from "../fake/transcript.js";
+import { attempt, factsNow, type Attempt, type AttemptOptions } from "../fake/attempt.ts";
+import type { Spec } from "../../src/cluster-file/spec.ts";
+import { FakeWorld } from "../fake/fake-world.ts";
+import { sampleSpec, type SampleSpecOptions } from "../fake/sample-spec.ts";
+import { attemptLines, factLines } from "../fake/transcript.ts";
 
 export class Scenario {
   readonly world: FakeWorld;

@@ -4,17 +4,17 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, it, onTestFinished } from "vitest";
-import { renderRunScript } from "../../src/adapters/host/places/process/run-script.js";
-import { environmentFileOf } from "../../src/adapters/host/places/systemd/environment-file.js";
-import { Secret } from "../../src/base/errors/secret.js";
-import { parseSpec } from "../../src/cluster-file/load.js";
-import type { Spec } from "../../src/cluster-file/spec.js";
-import { assignmentOf } from "../../src/engine/observe/secret-variables.js";
-import { editsOf } from "../../src/render/plan-text.js";
-import { attempt, type Attempt } from "../fake/attempt.js";
-import { FakeWorld } from "../fake/fake-world.js";
-import { CountingWorld, restore } from "../fake/restoring.js";
-import { sampleSpec, type SampleSpecOptions } from "../fake/sample-spec.js";
+import { renderRunScript } from "../../src/adapters/host/places/process/run-script.ts";
+import { environmentFileOf } from "../../src/adapters/host/places/systemd/environment-file.ts";
+import { Secret } from "../../src/base/errors/secret.ts";
+import { parseSpec } from "../../src/cluster-file/load.ts";
+import type { Spec } from "../../src/cluster-file/spec.ts";
+import { assignmentOf } from "../../src/engine/observe/secret-variables.ts";
+import { editsOf } from "../../src/render/plan-text.ts";
+import { attempt, type Attempt } from "../fake/attempt.ts";
+import { FakeWorld } from "../fake/fake-world.ts";
+import { CountingWorld, restore } from "../fake/restoring.ts";
+import { sampleSpec, type SampleSpecOptions } from "../fake/sample-spec.ts";
 
 function withToken(TOKEN: string | Secret, options: SampleSpecOptions = {}): Spec {
   const spec = sampleSpec(options);

@@ -1,13 +1,13 @@
 /** The file has new ports, and `up` was not run or not completed since, so members still serve at the old ports. */
 import { beforeEach, describe, expect, it } from "vitest";
-import { adviceOf } from "../../src/jobs/advise/collect-advice.js";
-import { applyPlan } from "../../src/jobs/run/apply-plan.js";
-import { hashCheck, health } from "../../src/jobs/connect/ask-health.js";
-import { planOf, survey, type PlanOptions } from "../../src/jobs/run/survey/survey.js";
-import { surveyDatabase, type DatabaseSurveyOptions } from "../../src/jobs/run/survey/survey-database.js";
-import type { MemberSpec, Spec } from "../../src/cluster-file/spec.js";
-import { sampleSpec } from "../fake/sample-spec.js";
-import { Scenario } from "./scenario.js";
+import { adviceOf } from "../../src/jobs/advise/collect-advice.ts";
+import { applyPlan } from "../../src/jobs/run/apply-plan.ts";
+import { hashCheck, health } from "../../src/jobs/connect/ask-health.ts";
+import { planOf, survey, type PlanOptions } from "../../src/jobs/run/survey/survey.ts";
+import { surveyDatabase, type DatabaseSurveyOptions } from "../../src/jobs/run/survey/survey-database.ts";
+import type { MemberSpec, Spec } from "../../src/cluster-file/spec.ts";
+import { sampleSpec } from "../fake/sample-spec.ts";
+import { Scenario } from "./scenario.ts";
 
 const from = sampleSpec();
 

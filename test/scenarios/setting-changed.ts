@@ -1,9 +1,9 @@
 /** A running cluster of three, and a file with another setting, which requires a rolling restart. */
 import { expect } from "vitest";
-import type { Spec } from "../../src/cluster-file/spec.js";
-import { attempt } from "../fake/attempt.js";
-import { FakeWorld } from "../fake/fake-world.js";
-import { sampleSpec } from "../fake/sample-spec.js";
+import type { Spec } from "../../src/cluster-file/spec.ts";
+import { attempt } from "../fake/attempt.ts";
+import { FakeWorld } from "../fake/fake-world.ts";
+import { sampleSpec } from "../fake/sample-spec.ts";
 
 export const changed = (): Spec => {
   const spec = sampleSpec();

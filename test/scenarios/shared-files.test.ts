@@ -1,12 +1,12 @@
 /** `paths.links` and `paths.ca-copy`, in directories that Kubernetes uses too. */
 import { describe, expect, it } from "vitest";
-import type { PathsSpec, Spec } from "../../src/cluster-file/spec.js";
-import { attempt, type Attempt } from "../fake/attempt.js";
-import type { FakeMachine } from "../fake/fake-machine.js";
-import { FakeWorld, type FakeSession } from "../fake/fake-world.js";
-import { CountingWorld, restore } from "../fake/restoring.js";
-import { sampleSpec, type SampleSpecOptions } from "../fake/sample-spec.js";
-import { killedAtAction } from "./killed-at-action.js";
+import type { PathsSpec, Spec } from "../../src/cluster-file/spec.ts";
+import { attempt, type Attempt } from "../fake/attempt.ts";
+import type { FakeMachine } from "../fake/fake-machine.ts";
+import { FakeWorld, type FakeSession } from "../fake/fake-world.ts";
+import { CountingWorld, restore } from "../fake/restoring.ts";
+import { sampleSpec, type SampleSpecOptions } from "../fake/sample-spec.ts";
+import { killedAtAction } from "./killed-at-action.ts";
 
 const etcdctl = "/root/local/bin/etcdctl";
 const cert = "/etc/etcd/ssl/etcd.pem";

@@ -1,16 +1,16 @@
 /** Hosts that answer, and whose disks are full or read-only. */
 import { describe, expect, it } from "vitest";
-import type { Spec } from "../../src/cluster-file/spec.js";
-import { holderOf } from "../../src/engine/apply/lock.js";
-import { settledPlan } from "../../src/jobs/run/settled-plan.js";
-import { attempt, factsNow, type Attempt } from "../fake/attempt.js";
-import type { FakeMachine } from "../fake/fake-machine.js";
-import { FakeWorld } from "../fake/fake-world.js";
-import { CountingWorld, restore } from "../fake/restoring.js";
-import { sampleSpec } from "../fake/sample-spec.js";
-import { applyPlan } from "../../src/jobs/run/apply-plan.js";
-import { planAgain } from "../../src/jobs/run/plan-again.js";
-import { objectionToPlan } from "../../src/jobs/heal/admit.js";
+import type { Spec } from "../../src/cluster-file/spec.ts";
+import { holderOf } from "../../src/engine/apply/lock.ts";
+import { settledPlan } from "../../src/jobs/run/settled-plan.ts";
+import { attempt, factsNow, type Attempt } from "../fake/attempt.ts";
+import type { FakeMachine } from "../fake/fake-machine.ts";
+import { FakeWorld } from "../fake/fake-world.ts";
+import { CountingWorld, restore } from "../fake/restoring.ts";
+import { sampleSpec } from "../fake/sample-spec.ts";
+import { applyPlan } from "../../src/jobs/run/apply-plan.ts";
+import { planAgain } from "../../src/jobs/run/plan-again.ts";
+import { objectionToPlan } from "../../src/jobs/heal/admit.ts";
 
 const four = sampleSpec({ members: 4 });
 const without = (name: string): Spec => ({ ...four, members: four.members.filter((member) => member.name !== name) });

@@ -1,7 +1,7 @@
 /** A roll trusts the members' logs for their connections, and falls back to the timer without them. */
 import { describe, expect, it } from "vitest";
-import { attempt } from "../fake/attempt.js";
-import { changed, formed } from "./setting-changed.js";
+import { attempt } from "../fake/attempt.ts";
+import { changed, formed } from "./setting-changed.ts";
 
 async function roll(logsStreams: boolean, blocked: (from: string) => boolean = () => false) {
   const world = await formed();

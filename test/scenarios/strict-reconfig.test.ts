@@ -1,10 +1,10 @@
 /** A plan adds a member only where etcd accepts that. The fake etcd refuses by its own copy of the rule. */
 import { expect, test } from "vitest";
-import { planOf, survey } from "../../src/jobs/run/survey/survey.js";
-import { attempt } from "../fake/attempt.js";
-import { FakeWorld } from "../fake/fake-world.js";
-import { sampleSpec } from "../fake/sample-spec.js";
-import type { Spec } from "../../src/cluster-file/spec.js";
+import { planOf, survey } from "../../src/jobs/run/survey/survey.ts";
+import { attempt } from "../fake/attempt.ts";
+import { FakeWorld } from "../fake/fake-world.ts";
+import { sampleSpec } from "../fake/sample-spec.ts";
+import type { Spec } from "../../src/cluster-file/spec.ts";
 
 async function withDeadVoter(members: number, version: string): Promise<{ world: FakeWorld; spec: Spec }> {
   const world = new FakeWorld(sampleSpec({ members, version }));

@@ -1,9 +1,9 @@
 /** Two members have exchanged their addresses in the file. */
 import { describe, expect, it } from "vitest";
-import type { MemberSpec, Spec } from "../../src/cluster-file/spec.js";
-import { attempt } from "../fake/attempt.js";
-import { FakeWorld } from "../fake/fake-world.js";
-import { sampleSpec } from "../fake/sample-spec.js";
+import type { MemberSpec, Spec } from "../../src/cluster-file/spec.ts";
+import { attempt } from "../fake/attempt.ts";
+import { FakeWorld } from "../fake/fake-world.ts";
+import { sampleSpec } from "../fake/sample-spec.ts";
 
 /** @param parts of a and b that are exchanged */
 function swapped(spec: Spec, parts: readonly (keyof MemberSpec)[]): Spec {

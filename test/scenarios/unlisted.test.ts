@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { only } from "./changes.js";
-import { Scenario } from "./scenario.js";
+import { only } from "./changes.ts";
+import { Scenario } from "./scenario.ts";
 
 /** While a cluster is stopped, the member list is unknown, so members that were taken out of the file may be voters. */
 describe("a stopped cluster whose file has other members than before", () => {

@@ -1,11 +1,11 @@
 /** While a move is pending or interrupted, nothing false is said, and the advice works. */
 import { describe, expect, it } from "vitest";
-import type { Spec } from "../../src/cluster-file/spec.js";
-import { planRecovery } from "../../src/jobs/recover/plan-recovery.js";
-import { attempt } from "../fake/attempt.js";
-import { FakeWorld } from "../fake/fake-world.js";
-import { sampleSpec } from "../fake/sample-spec.js";
-import { die } from "./killed-at-action.js";
+import type { Spec } from "../../src/cluster-file/spec.ts";
+import { planRecovery } from "../../src/jobs/recover/plan-recovery.ts";
+import { attempt } from "../fake/attempt.ts";
+import { FakeWorld } from "../fake/fake-world.ts";
+import { sampleSpec } from "../fake/sample-spec.ts";
+import { die } from "./killed-at-action.ts";
 
 const first = sampleSpec();
 const paths = { data: "/srv/etcd", wal: "/srv/wal", walDir: "/srv/wal/wal" };

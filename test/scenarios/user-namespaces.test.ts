@@ -1,8 +1,8 @@
 /** A unit with PrivateUsers= does not start on a host that allows no user namespaces. */
 import { expect, it } from "vitest";
-import { parseSpec } from "../../src/cluster-file/load.js";
-import { attempt } from "../fake/attempt.js";
-import { FakeWorld } from "../fake/fake-world.js";
+import { parseSpec } from "../../src/cluster-file/load.ts";
+import { attempt } from "../fake/attempt.ts";
+import { FakeWorld } from "../fake/fake-world.ts";
 
 const spec = parseSpec("name: c\nmembers: { a: 10.0.0.1, b: 10.0.0.2, c: 10.0.0.3 }\n", { file: "/srv/cluster.yaml" });
 

@@ -1,11 +1,11 @@
 /** Where etcd's roles do not hold, a plan makes no new limited user or key, and holds up nothing else. */
 import { expect, test, vi } from "vitest";
-import type { AuthSpec } from "../../src/cluster-file/auth-spec.js";
-import type { Spec } from "../../src/cluster-file/spec.js";
-import { attempt, factsNow, type Attempt } from "../fake/attempt.js";
-import { ClientsWorld, withClients } from "../fake/clients/clients-world.js";
-import { FakeWorld } from "../fake/fake-world.js";
-import { sampleSpec } from "../fake/sample-spec.js";
+import type { AuthSpec } from "../../src/cluster-file/auth-spec.ts";
+import type { Spec } from "../../src/cluster-file/spec.ts";
+import { attempt, factsNow, type Attempt } from "../fake/attempt.ts";
+import { ClientsWorld, withClients } from "../fake/clients/clients-world.ts";
+import { FakeWorld } from "../fake/fake-world.ts";
+import { sampleSpec } from "../fake/sample-spec.ts";
 
 const root = { roles: ["root"], password: undefined };
 const onlyRoot: AuthSpec = { enabled: true, exclusive: false, roles: { root: [] }, users: { root } };

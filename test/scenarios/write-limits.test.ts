@@ -1,8 +1,8 @@
 /** Settings with which a cluster would be healthy and refuse every write. */
 import { expect, it } from "vitest";
-import { attempt } from "../fake/attempt.js";
-import { FakeWorld } from "../fake/fake-world.js";
-import { sampleSpec } from "../fake/sample-spec.js";
+import { attempt } from "../fake/attempt.ts";
+import { FakeWorld } from "../fake/fake-world.ts";
+import { sampleSpec } from "../fake/sample-spec.ts";
 
 const mebibyte = 2 ** 20;
 const quota = (bytes: number) => ({ "quota-backend-bytes": String(bytes) });

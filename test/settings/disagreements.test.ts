@@ -1,15 +1,15 @@
 /** The last start and the definition say different things, or nothing says anything. */
 import { describe, expect, test } from "vitest";
-import type { DataFact, FoundContainer, Host } from "../../src/adapters/host/host.js";
-import { specOfWorkload } from "../../src/cluster-file/workload-spec.js";
-import { findMember } from "../../src/jobs/connect/discovery/find-member.js";
-import { placementOf } from "../../src/jobs/connect/machines/on-machine.js";
-import { connectionOf } from "../../src/jobs/connect/workload/connection.js";
-import { readStart } from "../../src/jobs/connect/workload/read-start.js";
-import { foreignWorld, processIn, unitFact } from "../adopt/foreign-world.js";
-import { container, pod } from "../containers/found.js";
-import { targetA } from "./readers.js";
-import { startLogOf } from "./start-log.js";
+import type { DataFact, FoundContainer, Host } from "../../src/adapters/host/host.ts";
+import { specOfWorkload } from "../../src/cluster-file/workload-spec.ts";
+import { findMember } from "../../src/jobs/connect/discovery/find-member.ts";
+import { placementOf } from "../../src/jobs/connect/machines/on-machine.ts";
+import { connectionOf } from "../../src/jobs/connect/workload/connection.ts";
+import { readStart } from "../../src/jobs/connect/workload/read-start.ts";
+import { foreignWorld, processIn, unitFact } from "../adopt/foreign-world.ts";
+import { container, pod } from "../containers/found.ts";
+import { targetA } from "./readers.ts";
+import { startLogOf } from "./start-log.ts";
 
 const logOf = (words: string[], environment: Record<string, string>, settings: Record<string, string>) =>
   startLogOf({ final: { arguments: words, environment, directory: "/" }, settings: { name: "a", ...settings } });

@@ -1,11 +1,11 @@
 /** A container's version, where its tag does not name one and its entry script is slow. */
 import { expect, test } from "vitest";
-import { searchEngines } from "../../src/adapters/host/places/container/engine/find.js";
-import { membersOf } from "../../src/jobs/connect/workload/members.js";
-import { readStart } from "../../src/jobs/connect/workload/read-start.js";
-import { container } from "../containers/found.js";
-import { mockEngine } from "../containers/mock-engine.js";
-import { startLogOf } from "./start-log.js";
+import { searchEngines } from "../../src/adapters/host/places/container/engine/find.ts";
+import { membersOf } from "../../src/jobs/connect/workload/members.ts";
+import { readStart } from "../../src/jobs/connect/workload/read-start.ts";
+import { container } from "../containers/found.ts";
+import { mockEngine } from "../containers/mock-engine.ts";
+import { startLogOf } from "./start-log.ts";
 
 const final = { arguments: ["etcd", "--data-dir=/data/x"], environment: {}, directory: "/" };
 const started = startLogOf({ final, settings: { name: "a", "data-dir": "/data/x" } }, "3.5.13");

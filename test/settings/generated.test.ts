@@ -1,11 +1,11 @@
 /** The same settings give the same description in a unit, a container and a pod, whether the member runs or not. */
 import { posix } from "node:path";
 import { beforeAll, expect, test } from "vitest";
-import { inWorkFolder } from "../../src/base/files/work-folder.js";
-import { seed } from "../support/matrix.js";
-import { issueCertificates, placesFor, readers, type Described } from "./readers.js";
-import { drawShape, titleOf, type Shape } from "./shapes.js";
-import { startLogOf } from "./start-log.js";
+import { inWorkFolder } from "../../src/base/files/work-folder.ts";
+import { seed } from "../support/matrix.ts";
+import { issueCertificates, placesFor, readers, type Described } from "./readers.ts";
+import { drawShape, titleOf, type Shape } from "./shapes.ts";
+import { startLogOf } from "./start-log.ts";
 
 const site = { root: "/srv/kv", program: "/usr/local/bin/etcd", ports: [12379, 12380] };
 const shapes = Array.from({ length: 120 }, (_, index) => drawShape(1_000 * seed + index, site));

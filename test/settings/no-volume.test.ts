@@ -1,15 +1,15 @@
 /** What doctor and a repair say of data that is on no volume. */
 import { expect, test } from "vitest";
-import type { Container, FoundContainer } from "../../src/adapters/host/host.js";
-import type { Remedy } from "../../src/base/errors/remedy.js";
-import { diagnose } from "../../src/engine/diagnosis/diagnose.js";
-import { accessTo } from "../../src/engine/diagnosis/evidence/access.js";
-import { instructionsFor } from "../../src/platforms/instructions.js";
-import { siteOfCluster } from "../../src/platforms/of-cluster.js";
-import { examineContainers } from "../../src/jobs/doctor/examine-containers.js";
-import { connectionOf } from "../../src/jobs/connect/workload/connection.js";
-import { readStart } from "../../src/jobs/connect/workload/read-start.js";
-import { container, pod, type Written } from "../containers/found.js";
+import type { Container, FoundContainer } from "../../src/adapters/host/host.ts";
+import type { Remedy } from "../../src/base/errors/remedy.ts";
+import { diagnose } from "../../src/engine/diagnosis/diagnose.ts";
+import { accessTo } from "../../src/engine/diagnosis/evidence/access.ts";
+import { instructionsFor } from "../../src/platforms/instructions.ts";
+import { siteOfCluster } from "../../src/platforms/of-cluster.ts";
+import { examineContainers } from "../../src/jobs/doctor/examine-containers.ts";
+import { connectionOf } from "../../src/jobs/connect/workload/connection.ts";
+import { readStart } from "../../src/jobs/connect/workload/read-start.ts";
+import { container, pod, type Written } from "../containers/found.ts";
 
 const connect = async (found: FoundContainer) =>
   connectionOf({ name: "kv", starts: [await readStart(found)] }, {}, { HOME: "/h" });

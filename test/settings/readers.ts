@@ -2,16 +2,16 @@
 import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import type { FoundContainer, Host } from "../../src/adapters/host/host.js";
-import type { FoundTrust } from "../../src/cluster-file/workload.js";
-import { findMember } from "../../src/jobs/connect/discovery/find-member.js";
-import { readTrustOn } from "../../src/jobs/connect/discovery/read-trust.js";
-import { placementOf } from "../../src/jobs/connect/machines/on-machine.js";
-import { connectionOf } from "../../src/jobs/connect/workload/connection.js";
-import { readStart } from "../../src/jobs/connect/workload/read-start.js";
-import { foreignWorld, processIn, unitFact } from "../adopt/foreign-world.js";
-import { container, pod } from "../containers/found.js";
-import type { Shape } from "./shapes.js";
+import type { FoundContainer, Host } from "../../src/adapters/host/host.ts";
+import type { FoundTrust } from "../../src/cluster-file/workload.ts";
+import { findMember } from "../../src/jobs/connect/discovery/find-member.ts";
+import { readTrustOn } from "../../src/jobs/connect/discovery/read-trust.ts";
+import { placementOf } from "../../src/jobs/connect/machines/on-machine.ts";
+import { connectionOf } from "../../src/jobs/connect/workload/connection.ts";
+import { readStart } from "../../src/jobs/connect/workload/read-start.ts";
+import { foreignWorld, processIn, unitFact } from "../adopt/foreign-world.ts";
+import { container, pod } from "../containers/found.ts";
+import type { Shape } from "./shapes.ts";
 
 export interface Scene {
   readonly shape: Shape;

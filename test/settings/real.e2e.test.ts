@@ -4,13 +4,13 @@ import { once } from "node:events";
 import { mkdirSync, readdirSync, readFileSync, readlinkSync, realpathSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { describe, expect, onTestFinished, test } from "vitest";
-import { testFolder } from "../backup/stores.js";
-import { etcdFolder, minorVersions } from "../support/etcd-binaries.js";
-import { freePorts } from "../support/free-ports.js";
-import { seed } from "../support/matrix.js";
-import { until } from "../support/until.js";
-import { issueCertificates, placesFor, readers, type Described } from "./readers.js";
-import { drawShape, type Shape, type Traits } from "./shapes.js";
+import { testFolder } from "../backup/stores.ts";
+import { etcdFolder, minorVersions } from "../support/etcd-binaries.ts";
+import { freePorts } from "../support/free-ports.ts";
+import { seed } from "../support/matrix.ts";
+import { until } from "../support/until.ts";
+import { issueCertificates, placesFor, readers, type Described } from "./readers.ts";
+import { drawShape, type Shape, type Traits } from "./shapes.ts";
 
 function openFilesOf(pid: number): string[] {
   return readdirSync(`/proc/${pid}/fd`).flatMap((descriptor) => {

@@ -1,7 +1,7 @@
 /** Draws starts of etcd whose settings come from flags, variables, a configuration file and an entry script. */
 import { createHash } from "node:crypto";
 import { posix } from "node:path";
-import { asConfigFile, asVariables } from "../repairs/definitions.js";
+import { asConfigFile, asVariables } from "../repairs/definitions.ts";
 
 const choices = {
   /** An unread script is one that no reader can open, as in the image of a pod. Bitnami's is never read. */

@@ -1,5 +1,5 @@
 /** The lines with which etcd 3.5 begins. real.e2e.test.ts has those of real programs. */
-import type { Shape } from "./shapes.js";
+import type { Shape } from "./shapes.ts";
 
 const line = (msg: string, fields: object): string =>
   JSON.stringify({ level: "info", ts: "2026-01-01T00:00:00.000Z", caller: "embed/etcd.go:1", msg, ...fields });

@@ -1,7 +1,7 @@
 /** The requests that each step sends to hosts, members and records, and its errors: one page, in __golden__. */
 import { expect, it } from "vitest";
-import { refused, spec, type Answers } from "../support/recording-world.js";
-import { performed, type Case } from "./performed.js";
+import { refused, spec, type Answers } from "../support/recording-world.ts";
+import { performed, type Case } from "./performed.ts";
 
 const [a, b, c] = spec.members;
 if (a === undefined || b === undefined || c === undefined) throw new Error("the sample has three members");

@@ -1,8 +1,8 @@
 /** etcd derives a new member's ID from its peer URLs and the current second, and never accepts a removed ID again. */
 import { expect, test } from "vitest";
-import type { StartScript } from "../../src/cluster-file/start-script.js";
-import { addMember } from "../../src/engine/steps/add-member.js";
-import { recordingWorld, spec } from "../support/recording-world.js";
+import type { StartScript } from "../../src/cluster-file/start-script.ts";
+import { addMember } from "../../src/engine/steps/add-member.ts";
+import { recordingWorld, spec } from "../support/recording-world.ts";
 
 const peerUrl = "https://10.64.3.8:2380";
 

@@ -1,6 +1,6 @@
 /** Drop-ins of a replaced unit are disabled, and restored when the member gets its earlier unit back. */
 import { expect, test } from "vitest";
-import { bringBack, ofThisUnit, setAside } from "../../src/engine/steps/drop-ins.js";
+import { bringBack, ofThisUnit, setAside } from "../../src/engine/steps/drop-ins.ts";
 
 const unit = "/etc/systemd/system/etcd@main.service";
 const [own, shared] = [`${unit}.d/flags.conf`, "/usr/lib/systemd/system/etcd@.service.d/limits.conf"];

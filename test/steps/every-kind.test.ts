@@ -1,12 +1,12 @@
 /** When the guard of each kind of step refuses it, and its declared effect: one page, in __golden__. */
 import { expect, it } from "vitest";
-import { silent, type Facts, type MemberFacts } from "../../src/engine/observe/facts.js";
-import { effectOf, kindOf, kinds, type Step } from "../../src/engine/steps/kinds.js";
-import { affectsMember } from "../../src/engine/steps/step.js";
-import { sampleSpec } from "../fake/sample-spec.js";
-import { stepOf } from "../properties/arbitrary/step.js";
-import { differences } from "../support/differences.js";
-import { otherwise, type Otherwise } from "../plan/world-of.js";
+import { silent, type Facts, type MemberFacts } from "../../src/engine/observe/facts.ts";
+import { effectOf, kindOf, kinds, type Step } from "../../src/engine/steps/kinds.ts";
+import { affectsMember } from "../../src/engine/steps/step.ts";
+import { sampleSpec } from "../fake/sample-spec.ts";
+import { stepOf } from "../properties/arbitrary/step.ts";
+import { differences } from "../support/differences.ts";
+import { otherwise, type Otherwise } from "../plan/world-of.ts";
 
 const spec = sampleSpec();
 const [a, b, c] = ["a", "b", "c"] as const;

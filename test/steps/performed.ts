@@ -1,8 +1,8 @@
 /** Performs a step for the member b in a world that records its requests. */
-import { memberNamed } from "../../src/cluster-file/spec.js";
-import { kindOf, type Step } from "../../src/engine/steps/kinds.js";
-import { stepOf } from "../properties/arbitrary/step.js";
-import { recordingWorld, spec, type Answers } from "../support/recording-world.js";
+import { memberNamed } from "../../src/cluster-file/spec.ts";
+import { kindOf, type Step } from "../../src/engine/steps/kinds.ts";
+import { stepOf } from "../properties/arbitrary/step.ts";
+import { recordingWorld, spec, type Answers } from "../support/recording-world.ts";
 
 export type Case = readonly [title: string, kind: Step["kind"], answers?: Answers, change?: object];
 

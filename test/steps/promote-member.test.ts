@@ -1,9 +1,9 @@
 /** Promoting a learner: the leader gets one request, and only for a learner in the member list. */
 import { describe, expect, it } from "vitest";
-import type { Facts } from "../../src/engine/observe/facts.js";
-import { promoteMember } from "../../src/engine/steps/promote-member.js";
-import type { StepContext } from "../../src/engine/steps/step.js";
-import { sampleSpec } from "../fake/sample-spec.js";
+import type { Facts } from "../../src/engine/observe/facts.ts";
+import { promoteMember } from "../../src/engine/steps/promote-member.ts";
+import type { StepContext } from "../../src/engine/steps/step.ts";
+import { sampleSpec } from "../fake/sample-spec.ts";
 
 const spec = sampleSpec();
 const peerUrl = "https://10.64.3.9:2380";

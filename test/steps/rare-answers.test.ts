@@ -1,11 +1,11 @@
 /** Steps that meet an unusual answer of a member or a host. */
 import { expect, it, vi } from "vitest";
-import { memberNamed } from "../../src/cluster-file/spec.js";
-import { digestOf } from "../../src/base/files/digest.js";
-import { trustPaths } from "../../src/engine/observe/question.js";
-import { changeCluster, leaderOf, waitUntilListed } from "../../src/engine/steps/ask-cluster.js";
-import { recordingWorld, refused, spec } from "../support/recording-world.js";
-import { performed } from "./performed.js";
+import { memberNamed } from "../../src/cluster-file/spec.ts";
+import { digestOf } from "../../src/base/files/digest.ts";
+import { trustPaths } from "../../src/engine/observe/question.ts";
+import { changeCluster, leaderOf, waitUntilListed } from "../../src/engine/steps/ask-cluster.ts";
+import { recordingWorld, refused, spec } from "../support/recording-world.ts";
+import { performed } from "./performed.ts";
 
 const b = memberNamed(spec, "b");
 

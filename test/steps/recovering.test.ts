@@ -1,17 +1,17 @@
 /** What the steps of a recovery send, and what their checks refuse. */
 import { afterEach, expect, it, vi } from "vitest";
-import { memberNamed } from "../../src/cluster-file/spec.js";
-import { QuorateError } from "../../src/base/errors/errors.js";
-import * as hostLog from "../../src/engine/recovery/host-log.js";
-import { effectOf } from "../../src/engine/steps/kinds.js";
-import type { NoteRecovery } from "../../src/engine/steps/note-recovery.js";
-import { otherwise } from "../plan/world-of.js";
-import { stepOf } from "../properties/arbitrary/step.js";
-import { read, three } from "../recovery/sample-log.js";
-import { refused, spec } from "../support/recording-world.js";
-import { performed } from "./performed.js";
-import { copyData, type CopyData } from "../../src/engine/steps/copy-data.js";
-import { FakeWorld } from "../fake/fake-world.js";
+import { memberNamed } from "../../src/cluster-file/spec.ts";
+import { QuorateError } from "../../src/base/errors/errors.ts";
+import * as hostLog from "../../src/engine/recovery/host-log.ts";
+import { effectOf } from "../../src/engine/steps/kinds.ts";
+import type { NoteRecovery } from "../../src/engine/steps/note-recovery.ts";
+import { otherwise } from "../plan/world-of.ts";
+import { stepOf } from "../properties/arbitrary/step.ts";
+import { read, three } from "../recovery/sample-log.ts";
+import { refused, spec } from "../support/recording-world.ts";
+import { performed } from "./performed.ts";
+import { copyData, type CopyData } from "../../src/engine/steps/copy-data.ts";
+import { FakeWorld } from "../fake/fake-world.ts";
 
 afterEach(() => vi.restoreAllMocks());
 

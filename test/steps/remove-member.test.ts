@@ -1,7 +1,7 @@
 /** The guard of removing a member refuses it when the others are not a quorum of connected members. */
 import { expect, it } from "vitest";
-import type { Facts, MemberFacts } from "../../src/engine/observe/facts.js";
-import { removeMember } from "../../src/engine/steps/remove-member.js";
+import type { Facts, MemberFacts } from "../../src/engine/observe/facts.ts";
+import { removeMember } from "../../src/engine/steps/remove-member.ts";
 
 const member = (connected: MemberFacts["connected"]): Partial<MemberFacts> => ({
   ...{ membership: "desired", listed: "started", learner: false, connected },

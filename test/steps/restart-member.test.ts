@@ -1,7 +1,7 @@
 /** A restart with the current settings, which writes no unit. */
 import { expect, it } from "vitest";
-import { kinds, type Step } from "../../src/engine/steps/kinds.js";
-import { otherwise } from "../plan/world-of.js";
+import { kinds, type Step } from "../../src/engine/steps/kinds.ts";
+import { otherwise } from "../plan/world-of.ts";
 
 const { facts } = otherwise({ of: { a: { version: "3.5.16" } } });
 const unchanged = {

@@ -1,14 +1,14 @@
 /** What the steps of a restore send, and what their checks refuse. */
 import { describe, expect, it, vi } from "vitest";
-import { memberNamed, type Spec } from "../../src/cluster-file/spec.js";
-import type { MemberFacts } from "../../src/engine/observe/facts.js";
-import { effectOf, kindOf, type Step } from "../../src/engine/steps/kinds.js";
-import { comparePasswords } from "../../src/engine/steps/restored-passwords.js";
-import { sampleRestore } from "../fake/fake-restore.js";
-import { otherwise } from "../plan/world-of.js";
-import { stepOf } from "../properties/arbitrary/step.js";
-import { recordingWorld, refused, spec, type Answers } from "../support/recording-world.js";
-import { performed } from "./performed.js";
+import { memberNamed, type Spec } from "../../src/cluster-file/spec.ts";
+import type { MemberFacts } from "../../src/engine/observe/facts.ts";
+import { effectOf, kindOf, type Step } from "../../src/engine/steps/kinds.ts";
+import { comparePasswords } from "../../src/engine/steps/restored-passwords.ts";
+import { sampleRestore } from "../fake/fake-restore.ts";
+import { otherwise } from "../plan/world-of.ts";
+import { stepOf } from "../properties/arbitrary/step.ts";
+import { recordingWorld, refused, spec, type Answers } from "../support/recording-world.ts";
+import { performed } from "./performed.ts";
 
 const b = memberNamed(spec, "b");
 const record = { ...sampleRestore(spec), bumpedTo: "50", keys: 3 };

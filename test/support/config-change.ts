@@ -1,5 +1,5 @@
-import { etcdErrorName } from "../etcd-client/client.js";
-import { EtcdError } from "../../src/adapters/etcd/cluster.js";
+import { etcdErrorName } from "../etcd-client/client.ts";
+import { EtcdError } from "../../src/adapters/etcd/cluster.ts";
 
 /**
  * Repeats a change of the member list until etcd accepts or refuses it. Raft silently drops a change that is proposed

@@ -1,6 +1,6 @@
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
-import { everyPoint, explores, onVersion, seed, spreadPoints } from "./matrix.js";
+import { everyPoint, explores, onVersion, seed, spreadPoints } from "./matrix.ts";
 
 test("fast-check has the seed of the run, which is 1 outside of an exploration", () => {
   expect(fc.readConfigureGlobal().seed).toBe(seed);

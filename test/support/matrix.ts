@@ -1,6 +1,6 @@
 /** What varies a test. The fixed sets run the same cells every time; `npm run test:explore` runs all, with new seeds. */
 import { createHash } from "node:crypto";
-import { minorVersions } from "./etcd-binaries.js";
+import { minorVersions } from "./etcd-binaries.ts";
 
 const explored = process.env["QUORATE_EXPLORE"] ?? "";
 

@@ -1,8 +1,8 @@
 /** The settings that all members of a test cluster share, and the arguments of each member. */
 import { mkdirSync } from "node:fs";
 import { join } from "node:path";
-import { RealMember } from "./real-member.js";
-import type { PemPair } from "./test-certificates.js";
+import { RealMember } from "./real-member.ts";
+import type { PemPair } from "./test-certificates.ts";
 
 export interface Site {
   readonly version: string;

@@ -3,12 +3,12 @@ import { execFile } from "node:child_process";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { etcdFolder } from "./etcd-binaries.js";
-import { freePorts } from "./free-ports.js";
-import { httpStatus } from "./http-status.js";
-import { memberAt, peerUrlOf, type Site } from "./real-etcd-site.js";
-import type { RealMember } from "./real-member.js";
-import { testAuthority, type PemPair, type TestAuthority } from "./test-certificates.js";
+import { etcdFolder } from "./etcd-binaries.ts";
+import { freePorts } from "./free-ports.ts";
+import { httpStatus } from "./http-status.ts";
+import { memberAt, peerUrlOf, type Site } from "./real-etcd-site.ts";
+import type { RealMember } from "./real-member.ts";
+import { testAuthority, type PemPair, type TestAuthority } from "./test-certificates.ts";
 
 export interface RealEtcdOptions {
   readonly version: string;

@@ -1,7 +1,7 @@
 /** A real etcd process for tests. */
 import { spawn, type ChildProcess } from "node:child_process";
 import { openSync, closeSync, readdirSync, readFileSync } from "node:fs";
-import { until } from "./until.js";
+import { until } from "./until.ts";
 
 export interface RealMemberOptions {
   readonly name: string;

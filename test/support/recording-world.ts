@@ -1,8 +1,8 @@
 /** A fake world that records calls and returns predefined results. */
-import { memberNamed } from "../../src/cluster-file/spec.js";
-import { EtcdError } from "../../src/adapters/etcd/cluster.js";
-import type { StepContext } from "../../src/engine/steps/step.js";
-import { sampleSpec } from "../fake/sample-spec.js";
+import { memberNamed } from "../../src/cluster-file/spec.ts";
+import { EtcdError } from "../../src/adapters/etcd/cluster.ts";
+import type { StepContext } from "../../src/engine/steps/step.ts";
+import { sampleSpec } from "../fake/sample-spec.ts";
 
 /**
  * Results by "object.method". A function is called with the URL or host and the arguments of the call. An error is

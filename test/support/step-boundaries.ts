@@ -1,6 +1,6 @@
 /** Calls a test at each step boundary: before and after the action of each step. */
 import { AsyncLocalStorage } from "node:async_hooks";
-import { kinds } from "../../src/engine/steps/kinds.js";
+import { kinds } from "../../src/engine/steps/kinds.ts";
 
 /** The callback of each run, because tests have several concurrent runs. */
 const boundary = new AsyncLocalStorage<() => void>();

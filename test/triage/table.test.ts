@@ -1,7 +1,7 @@
 /** The choice for every state of three voters, with and without a backup. */
 import { describe, expect, test } from "vitest";
-import { triage, type Triage } from "../../src/engine/triage/triage.js";
-import { memberStates, type MemberState, type Wreck } from "../../src/engine/triage/wreck.js";
+import { triage, type Triage } from "../../src/engine/triage/triage.ts";
+import { memberStates, type MemberState, type Wreck } from "../../src/engine/triage/wreck.ts";
 
 const names = ["a", "b", "c"];
 const count = (states: readonly MemberState[], ...wanted: MemberState[]) =>

@@ -3,10 +3,10 @@ import { rmSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout } from "node:timers/promises";
 import { afterEach, expect, it } from "vitest";
-import { issueClient } from "../../src/adapters/pki/issue-client.js";
-import { quorate, type Said } from "../cli/memory-terminal.js";
-import { reachedWith } from "./etcdctl.js";
-import { TrustSite } from "./site.js";
+import { issueClient } from "../../src/adapters/pki/issue-client.ts";
+import { quorate, type Said } from "../cli/memory-terminal.ts";
+import { reachedWith } from "./etcdctl.ts";
+import { TrustSite } from "./site.ts";
 
 let site: TrustSite;
 afterEach(() => site.remove());

@@ -1,8 +1,8 @@
 /** Which CA signs for the members while a change of the CA waits for a client, in the fake world. */
 import { describe, expect, it } from "vitest";
-import { attempt, factsNow } from "../fake/attempt.js";
-import { FakeWorld } from "../fake/fake-world.js";
-import { sampleSpec, type SampleSpecOptions } from "../fake/sample-spec.js";
+import { attempt, factsNow } from "../fake/attempt.ts";
+import { FakeWorld } from "../fake/fake-world.ts";
+import { sampleSpec, type SampleSpecOptions } from "../fake/sample-spec.ts";
 
 /** @param isDue the members' certificates become due while the change waits */
 async function waiting({ isDue = false, ...options }: SampleSpecOptions & { isDue?: boolean }): Promise<FakeWorld> {

@@ -6,16 +6,16 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import * as fc from "fast-check";
 import { afterAll, describe, expect, onTestFinished, test, vi } from "vitest";
-import { leafIn, readableCertificates } from "../../src/adapters/pki/leaf-certificate.js";
-import { fingerprintsOf } from "../../src/adapters/pki/pem.js";
-import { crlIn } from "../../src/adapters/pki/read-crl.js";
-import { canDial } from "../../src/base/tls/can-dial.js";
-import { memberSide } from "../../src/base/tls/side.js";
-import { openssl, opensslCa, opensslLeaf, remadeCa } from "../pki/openssl.js";
-import { etcdFolder } from "../support/etcd-binaries.js";
-import { freePorts } from "../support/free-ports.js";
-import { onVersion, seed } from "../support/matrix.js";
-import { needProgram } from "../support/programs.js";
+import { leafIn, readableCertificates } from "../../src/adapters/pki/leaf-certificate.ts";
+import { fingerprintsOf } from "../../src/adapters/pki/pem.ts";
+import { crlIn } from "../../src/adapters/pki/read-crl.ts";
+import { canDial } from "../../src/base/tls/can-dial.ts";
+import { memberSide } from "../../src/base/tls/side.ts";
+import { openssl, opensslCa, opensslLeaf, remadeCa } from "../pki/openssl.ts";
+import { etcdFolder } from "../support/etcd-binaries.ts";
+import { freePorts } from "../support/free-ports.ts";
+import { onVersion, seed } from "../support/matrix.ts";
+import { needProgram } from "../support/programs.ts";
 
 needProgram("openssl");
 

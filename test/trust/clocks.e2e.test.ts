@@ -2,12 +2,12 @@
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, afterEach, beforeAll, expect, it, vi } from "vitest";
-import { issueClient } from "../../src/adapters/pki/issue-client.js";
-import type { Spec } from "../../src/cluster-file/spec.js";
-import { quorate, type Said } from "../cli/memory-terminal.js";
-import { reachedWith } from "./etcdctl.js";
-import { ownFiles } from "./handshakes.js";
-import { TrustSite } from "./site.js";
+import { issueClient } from "../../src/adapters/pki/issue-client.ts";
+import type { Spec } from "../../src/cluster-file/spec.ts";
+import { quorate, type Said } from "../cli/memory-terminal.ts";
+import { reachedWith } from "./etcdctl.ts";
+import { ownFiles } from "./handshakes.ts";
+import { TrustSite } from "./site.ts";
 
 const hour = 3_600_000;
 const realNow = Date.now;

@@ -2,16 +2,16 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
-import { commonSkew, type Skews } from "../../src/base/tls/clock-skew.js";
-import type { HostClocks } from "../../src/adapters/pki/host-clocks.js";
-import { issueClient } from "../../src/adapters/pki/issue-client.js";
-import { openAuthority } from "../../src/adapters/pki/open-authority.js";
-import { attempt } from "../fake/attempt.js";
-import { FakeWorld } from "../fake/fake-world.js";
-import { sampleSpec } from "../fake/sample-spec.js";
-import { exampleSpec } from "../pki/example-spec.js";
-import { openssl } from "../pki/openssl.js";
-import { testFolder } from "../pki/test-folder.js";
+import { commonSkew, type Skews } from "../../src/base/tls/clock-skew.ts";
+import type { HostClocks } from "../../src/adapters/pki/host-clocks.ts";
+import { issueClient } from "../../src/adapters/pki/issue-client.ts";
+import { openAuthority } from "../../src/adapters/pki/open-authority.ts";
+import { attempt } from "../fake/attempt.ts";
+import { FakeWorld } from "../fake/fake-world.ts";
+import { sampleSpec } from "../fake/sample-spec.ts";
+import { exampleSpec } from "../pki/example-spec.ts";
+import { openssl } from "../pki/openssl.ts";
+import { testFolder } from "../pki/test-folder.ts";
 
 const minute = 60_000;
 const hour = 60 * minute;

@@ -2,11 +2,11 @@
 import { X509Certificate } from "node:crypto";
 import { appendFileSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { afterEach, beforeEach, expect, test } from "vitest";
-import { loadSpec } from "../../src/cluster-file/load.js";
-import { said, type Ended } from "../cli/quorate.js";
-import { HandedCluster, run } from "../export/handed-cluster.js";
-import { openssl, opensslCa, opensslLeaf } from "../pki/openssl.js";
-import { etcdFolder } from "../support/etcd-binaries.js";
+import { loadSpec } from "../../src/cluster-file/load.ts";
+import { said, type Ended } from "../cli/quorate.ts";
+import { HandedCluster, run } from "../export/handed-cluster.ts";
+import { openssl, opensslCa, opensslLeaf } from "../pki/openssl.ts";
+import { etcdFolder } from "../support/etcd-binaries.ts";
 
 const version = "3.5.30";
 const guide: string = readFileSync(new URL("../../docs/certificates.md", import.meta.url), "utf8");

@@ -2,10 +2,10 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { crlIn } from "../../src/adapters/pki/read-crl.js";
-import { unreadCrlForm } from "../../src/base/tls/crl-form.js";
-import { certificateFaults } from "../../src/data/upgrade/certificate-rules.js";
-import { openssl, opensslCa } from "../pki/openssl.js";
+import { crlIn } from "../../src/adapters/pki/read-crl.ts";
+import { unreadCrlForm } from "../../src/base/tls/crl-form.ts";
+import { certificateFaults } from "../../src/data/upgrade/certificate-rules.ts";
+import { openssl, opensslCa } from "../pki/openssl.ts";
 
 /** openssl writes version 2 only where the CRL has an extension, such as its number. */
 function crlOf(isNumbered: boolean, form: string, serials: readonly string[] = []): string {

@@ -2,9 +2,9 @@
 import { execFile } from "node:child_process";
 import { join } from "node:path";
 import { promisify } from "node:util";
-import type { Spec } from "../../src/cluster-file/spec.js";
-import { etcdFolder } from "../support/etcd-binaries.js";
-import type { Files } from "./handshakes.js";
+import type { Spec } from "../../src/cluster-file/spec.ts";
+import { etcdFolder } from "../support/etcd-binaries.ts";
+import type { Files } from "./handshakes.ts";
 
 export const etcdctl: string = join(etcdFolder("3.5.30"), "etcdctl");
 

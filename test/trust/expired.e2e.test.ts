@@ -4,17 +4,17 @@ import { execFileSync, spawn } from "node:child_process";
 import { appendFileSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { readSpecFile } from "../../src/cluster-file/load.js";
-import { trustPaths } from "../../src/engine/observe/question.js";
-import { pkiFolder } from "../../src/adapters/pki/files.js";
-import { openAuthority } from "../../src/adapters/pki/open-authority.js";
-import { servedCertificate } from "../../src/adapters/pki/served.js";
-import { openWorld } from "../../src/world/open.js";
-import { LocalOperator, said } from "../cli/quorate.js";
-import { quickPaces, Serving } from "../heal/serving.js";
-import { opensslCa, opensslLeaf } from "../pki/openssl.js";
-import { etcdFolder } from "../support/etcd-binaries.js";
-import { freePorts } from "../support/free-ports.js";
+import { readSpecFile } from "../../src/cluster-file/load.ts";
+import { trustPaths } from "../../src/engine/observe/question.ts";
+import { pkiFolder } from "../../src/adapters/pki/files.ts";
+import { openAuthority } from "../../src/adapters/pki/open-authority.ts";
+import { servedCertificate } from "../../src/adapters/pki/served.ts";
+import { openWorld } from "../../src/world/open.ts";
+import { LocalOperator, said } from "../cli/quorate.ts";
+import { quickPaces, Serving } from "../heal/serving.ts";
+import { opensslCa, opensslLeaf } from "../pki/openssl.ts";
+import { etcdFolder } from "../support/etcd-binaries.ts";
+import { freePorts } from "../support/free-ports.ts";
 
 const day = 86_400_000;
 

@@ -1,12 +1,12 @@
 /** The replacement of an expired CA, in the fake world. */
 import { expect, it } from "vitest";
-import type { Plan } from "../../src/engine/plan/plan.js";
-import { attempt, factsNow } from "../fake/attempt.js";
-import { FakeWorld } from "../fake/fake-world.js";
-import { Killed } from "../fake/killed.js";
-import { sampleSpec } from "../fake/sample-spec.js";
-import { withAnyLeader } from "../scenarios/reference.js";
-import { spreadPoints } from "../support/matrix.js";
+import type { Plan } from "../../src/engine/plan/plan.ts";
+import { attempt, factsNow } from "../fake/attempt.ts";
+import { FakeWorld } from "../fake/fake-world.ts";
+import { Killed } from "../fake/killed.ts";
+import { sampleSpec } from "../fake/sample-spec.ts";
+import { withAnyLeader } from "../scenarios/reference.ts";
+import { spreadPoints } from "../support/matrix.ts";
 
 const hour = 3_600_000;
 

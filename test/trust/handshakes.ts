@@ -2,7 +2,7 @@
 import { readFileSync, realpathSync } from "node:fs";
 import { request } from "node:https";
 import { join } from "node:path";
-import type { Spec } from "../../src/cluster-file/spec.js";
+import type { Spec } from "../../src/cluster-file/spec.ts";
 
 export interface Count {
   done: number;

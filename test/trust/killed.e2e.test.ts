@@ -1,10 +1,10 @@
 /** quorate is killed several times during a change of the CA. */
 import { afterEach, describe, expect, it } from "vitest";
-import { makeNextCa } from "../../src/adapters/pki/next-ca.js";
-import { verdictLine } from "../workload/verdict-line.js";
-import { connectTo, ownFiles } from "./handshakes.js";
-import { writeTo } from "./load.js";
-import { TrustSite } from "./site.js";
+import { makeNextCa } from "../../src/adapters/pki/next-ca.ts";
+import { verdictLine } from "../workload/verdict-line.ts";
+import { connectTo, ownFiles } from "./handshakes.ts";
+import { writeTo } from "./load.ts";
+import { TrustSite } from "./site.ts";
 
 /** The number of step boundaries after which each run is killed. */
 const strides = [5, 9, 7, 11];

@@ -3,14 +3,14 @@ import { cpSync, readdirSync, readFileSync, realpathSync, rmSync, utimesSync } f
 import { join } from "node:path";
 import { setTimeout } from "node:timers/promises";
 import { afterEach, expect, it } from "vitest";
-import { pkiFolder } from "../../src/adapters/pki/files.js";
-import type { Spec } from "../../src/cluster-file/spec.js";
-import { quorate, type Said } from "../cli/memory-terminal.js";
-import { serialOf } from "../pki/inspect-pem.js";
-import { httpStatus } from "../support/http-status.js";
-import { ownFiles, type Files } from "./handshakes.js";
-import { textsOf } from "./load.js";
-import { TrustSite } from "./site.js";
+import { pkiFolder } from "../../src/adapters/pki/files.ts";
+import type { Spec } from "../../src/cluster-file/spec.ts";
+import { quorate, type Said } from "../cli/memory-terminal.ts";
+import { serialOf } from "../pki/inspect-pem.ts";
+import { httpStatus } from "../support/http-status.ts";
+import { ownFiles, type Files } from "./handshakes.ts";
+import { textsOf } from "./load.ts";
+import { TrustSite } from "./site.ts";
 
 let site: TrustSite;
 let spec: Spec;

@@ -1,8 +1,8 @@
 /** Clients that write to a site's cluster, with the files that `quorate export etcdctl` names. */
 import { readFileSync } from "node:fs";
-import { startWorkload, type Workload } from "../workload/clients/workload.js";
-import type { Spec } from "../../src/cluster-file/spec.js";
-import { ownFiles, type Files } from "./handshakes.js";
+import { startWorkload, type Workload } from "../workload/clients/workload.ts";
+import type { Spec } from "../../src/cluster-file/spec.ts";
+import { ownFiles, type Files } from "./handshakes.ts";
 
 export const textsOf = (files: Files): { ca: string; cert: string; key: string } => ({
   ca: readFileSync(files.ca, "utf8"),

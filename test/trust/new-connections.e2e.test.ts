@@ -3,11 +3,11 @@ import { execFile, spawnSync } from "node:child_process";
 import { copyFileSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { project } from "../lab/folders.js";
-import { opensslCa, opensslLeaf, type CertificateFiles } from "../pki/openssl.js";
-import { etcdFolder } from "../support/etcd-binaries.js";
-import { needProgram } from "../support/programs.js";
-import { TrustSite } from "./site.js";
+import { project } from "../lab/folders.ts";
+import { opensslCa, opensslLeaf, type CertificateFiles } from "../pki/openssl.ts";
+import { etcdFolder } from "../support/etcd-binaries.ts";
+import { needProgram } from "../support/programs.ts";
+import { TrustSite } from "./site.ts";
 
 needProgram("openssl");
 

@@ -1,12 +1,12 @@
 /** Plans and runs by the rule of new connections, on the fake world. */
 import { expect, test, vi } from "vitest";
-import { EtcdError } from "../../src/adapters/etcd/cluster.js";
-import { commonNameIn } from "../../src/base/tls/certificate.js";
-import type { Spec } from "../../src/cluster-file/spec.js";
-import { trustPaths } from "../../src/engine/observe/question.js";
-import { attempt } from "../fake/attempt.js";
-import { FakeWorld } from "../fake/fake-world.js";
-import { sampleSpec } from "../fake/sample-spec.js";
+import { EtcdError } from "../../src/adapters/etcd/cluster.ts";
+import { commonNameIn } from "../../src/base/tls/certificate.ts";
+import type { Spec } from "../../src/cluster-file/spec.ts";
+import { trustPaths } from "../../src/engine/observe/question.ts";
+import { attempt } from "../fake/attempt.ts";
+import { FakeWorld } from "../fake/fake-world.ts";
+import { sampleSpec } from "../fake/sample-spec.ts";
 
 function withSettings(settings: Record<string, string>): Spec {
   const spec = sampleSpec();

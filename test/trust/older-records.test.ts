@@ -1,9 +1,9 @@
 /** No command brings a CA back because the operator's records are from before a rotation. */
 import { describe, expect, test } from "vitest";
-import { formatQuorum, observedQuorum } from "../../src/engine/observe/quorum.js";
-import { attempt, type Attempt } from "../fake/attempt.js";
-import { fakeOperator, type FakeOperator, type FakeWorld } from "../fake/fake-world.js";
-import { killedIn, restore, running } from "../fake/restoring.js";
+import { formatQuorum, observedQuorum } from "../../src/engine/observe/quorum.ts";
+import { attempt, type Attempt } from "../fake/attempt.ts";
+import { fakeOperator, type FakeOperator, type FakeWorld } from "../fake/fake-world.ts";
+import { killedIn, restore, running } from "../fake/restoring.ts";
 
 const problemsOf = ({ plan }: Attempt): string[] =>
   plan?.problems.map(({ severity, code }) => `${severity} ${code}`) ?? [];

@@ -1,11 +1,11 @@
 /** The phases of a change of the CA, in the fake world. */
 import { describe, expect, it } from "vitest";
-import { attempt, factsNow, type Attempt } from "../fake/attempt.js";
-import { FakeWorld, type FakeSession } from "../fake/fake-world.js";
-import { Killed } from "../fake/killed.js";
-import { sampleSpec } from "../fake/sample-spec.js";
-import { withAnyLeader } from "../scenarios/reference.js";
-import { spreadPoints } from "../support/matrix.js";
+import { attempt, factsNow, type Attempt } from "../fake/attempt.ts";
+import { FakeWorld, type FakeSession } from "../fake/fake-world.ts";
+import { Killed } from "../fake/killed.ts";
+import { sampleSpec } from "../fake/sample-spec.ts";
+import { withAnyLeader } from "../scenarios/reference.ts";
+import { spreadPoints } from "../support/matrix.ts";
 
 function killSession(session: FakeSession): never {
   session.kill();

@@ -1,10 +1,10 @@
 /** A change from plaintext to TLS while clients write. */
 import { readFileSync } from "node:fs";
 import { afterEach, describe, expect, it } from "vitest";
-import { startWorkload } from "../workload/clients/workload.js";
-import { verdictLine } from "../workload/verdict-line.js";
-import { connectTo, ownFiles } from "./handshakes.js";
-import { TrustSite } from "./site.js";
+import { startWorkload } from "../workload/clients/workload.ts";
+import { verdictLine } from "../workload/verdict-line.ts";
+import { connectTo, ownFiles } from "./handshakes.ts";
+import { TrustSite } from "./site.ts";
 
 describe("three members without TLS", () => {
   let site: TrustSite;

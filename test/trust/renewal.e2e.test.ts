@@ -3,11 +3,11 @@ import { createPublicKey, X509Certificate } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterEach, describe, expect, it } from "vitest";
-import { openAuthority } from "../../src/adapters/pki/open-authority.js";
-import type { Spec } from "../../src/cluster-file/spec.js";
-import { onVersion } from "../support/matrix.js";
-import { ownFiles, startHandshakes } from "./handshakes.js";
-import { TrustSite } from "./site.js";
+import { openAuthority } from "../../src/adapters/pki/open-authority.ts";
+import type { Spec } from "../../src/cluster-file/spec.ts";
+import { onVersion } from "../support/matrix.ts";
+import { ownFiles, startHandshakes } from "./handshakes.ts";
+import { TrustSite } from "./site.ts";
 
 const day = 86_400_000;
 

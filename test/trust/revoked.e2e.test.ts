@@ -2,18 +2,18 @@
 import { readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { afterEach, describe, expect, it } from "vitest";
-import { issueClient } from "../../src/adapters/pki/issue-client.js";
-import { makeNextCa } from "../../src/adapters/pki/next-ca.js";
-import { revoke } from "../../src/adapters/pki/revoke.js";
-import { serialOf } from "../pki/inspect-pem.js";
-import { readRevocations } from "../../src/adapters/pki/revocation-record.js";
-import { verdictLine } from "../workload/verdict-line.js";
-import type { Spec } from "../../src/cluster-file/spec.js";
-import { httpStatus } from "../support/http-status.js";
-import { onVersion } from "../support/matrix.js";
-import { ownFiles, type Files } from "./handshakes.js";
-import { textsOf, writeTo } from "./load.js";
-import { TrustSite } from "./site.js";
+import { issueClient } from "../../src/adapters/pki/issue-client.ts";
+import { makeNextCa } from "../../src/adapters/pki/next-ca.ts";
+import { revoke } from "../../src/adapters/pki/revoke.ts";
+import { serialOf } from "../pki/inspect-pem.ts";
+import { readRevocations } from "../../src/adapters/pki/revocation-record.ts";
+import { verdictLine } from "../workload/verdict-line.ts";
+import type { Spec } from "../../src/cluster-file/spec.ts";
+import { httpStatus } from "../support/http-status.ts";
+import { onVersion } from "../support/matrix.ts";
+import { ownFiles, type Files } from "./handshakes.ts";
+import { textsOf, writeTo } from "./load.ts";
+import { TrustSite } from "./site.ts";
 
 const day = 86_400_000;
 
@@ -117,7 +117,7 @@ describe("a CRL", () => {
     expect(await answersTo(spec, client)).toEqual(refused);
     const { list } = readRevocations(join(spec.stateDir, "pki"));
     const later = { now: () => Date.now() + 80 * day };
-    const { openAuthority } = await import("../../src/adapters/pki/open-authority.js");
+    const { openAuthority } = await import("../../src/adapters/pki/open-authority.ts");
     const plan = await site.up({}, {}, (world) => ({
       ...world,
       authority: openAuthority(spec, { clock: later }),

@@ -1,15 +1,15 @@
 /** Certificate revocation lists, in the fake world. */
 import { describe, expect, it } from "vitest";
-import type { Spec } from "../../src/cluster-file/spec.js";
-import { trustPaths } from "../../src/engine/observe/question.js";
-import { kindOf } from "../../src/engine/steps/kinds.js";
-import { adviceOf } from "../../src/jobs/advise/collect-advice.js";
-import { attempt, factsNow, type Attempt } from "../fake/attempt.js";
-import { FakeWorld, fakeOperator } from "../fake/fake-world.js";
-import { Killed } from "../fake/killed.js";
-import { sampleSpec } from "../fake/sample-spec.js";
-import { withAnyLeader } from "../scenarios/reference.js";
-import { spreadPoints } from "../support/matrix.js";
+import type { Spec } from "../../src/cluster-file/spec.ts";
+import { trustPaths } from "../../src/engine/observe/question.ts";
+import { kindOf } from "../../src/engine/steps/kinds.ts";
+import { adviceOf } from "../../src/jobs/advise/collect-advice.ts";
+import { attempt, factsNow, type Attempt } from "../fake/attempt.ts";
+import { FakeWorld, fakeOperator } from "../fake/fake-world.ts";
+import { Killed } from "../fake/killed.ts";
+import { sampleSpec } from "../fake/sample-spec.ts";
+import { withAnyLeader } from "../scenarios/reference.ts";
+import { spreadPoints } from "../support/matrix.ts";
 
 const kindsOf = ({ plan }: Attempt): string[][] =>
   (plan?.stages ?? []).map(({ steps }) => steps.map(({ kind }) => kind));

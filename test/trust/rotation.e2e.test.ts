@@ -2,14 +2,14 @@
 import { readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { afterEach, describe, expect, it } from "vitest";
-import { startWorkload } from "../workload/clients/workload.js";
-import { issueClient } from "../../src/adapters/pki/issue-client.js";
-import { makeNextCa } from "../../src/adapters/pki/next-ca.js";
-import { verdictLine } from "../workload/verdict-line.js";
-import type { Spec } from "../../src/cluster-file/spec.js";
-import { onVersion } from "../support/matrix.js";
-import { connectTo, ownFiles, startHandshakes, type Files } from "./handshakes.js";
-import { TrustSite } from "./site.js";
+import { startWorkload } from "../workload/clients/workload.ts";
+import { issueClient } from "../../src/adapters/pki/issue-client.ts";
+import { makeNextCa } from "../../src/adapters/pki/next-ca.ts";
+import { verdictLine } from "../workload/verdict-line.ts";
+import type { Spec } from "../../src/cluster-file/spec.ts";
+import { onVersion } from "../support/matrix.ts";
+import { connectTo, ownFiles, startHandshakes, type Files } from "./handshakes.ts";
+import { TrustSite } from "./site.ts";
 
 const textsOf = (files: Files): { ca: string; cert: string; key: string } => ({
   ca: readFileSync(files.ca, "utf8"),

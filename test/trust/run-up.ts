@@ -1,11 +1,11 @@
 /** Runs `up` in a process that a test can kill. */
-import type { Report } from "../../src/engine/apply/apply.js";
-import { applyPlan } from "../../src/jobs/run/apply-plan.js";
-import { openWorld } from "../../src/world/open.js";
-import { readSpecFile } from "../../src/cluster-file/load.js";
-import { planAgain } from "../../src/jobs/run/plan-again.js";
-import { planOf, survey } from "../../src/jobs/run/survey/survey.js";
-import { crashingAt } from "../support/step-boundaries.js";
+import type { Report } from "../../src/engine/apply/apply.ts";
+import { applyPlan } from "../../src/jobs/run/apply-plan.ts";
+import { openWorld } from "../../src/world/open.ts";
+import { readSpecFile } from "../../src/cluster-file/load.ts";
+import { planAgain } from "../../src/jobs/run/plan-again.ts";
+import { planOf, survey } from "../../src/jobs/run/survey/survey.ts";
+import { crashingAt } from "../support/step-boundaries.ts";
 
 const { spec } = await readSpecFile(process.argv[2] ?? "", { cwd: "/", env: process.env });
 const world = await openWorld(spec);

@@ -3,13 +3,13 @@ import { X509Certificate } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterEach, describe, expect, it } from "vitest";
-import { verdictLine } from "../workload/verdict-line.js";
-import type { Spec } from "../../src/cluster-file/spec.js";
-import { opensslCa, opensslLeaf } from "../pki/openssl.js";
-import { onVersion } from "../support/matrix.js";
-import { connectTo, type Files } from "./handshakes.js";
-import { writeTo } from "./load.js";
-import { TrustSite } from "./site.js";
+import { verdictLine } from "../workload/verdict-line.ts";
+import type { Spec } from "../../src/cluster-file/spec.ts";
+import { opensslCa, opensslLeaf } from "../pki/openssl.ts";
+import { onVersion } from "../support/matrix.ts";
+import { connectTo, type Files } from "./handshakes.ts";
+import { writeTo } from "./load.ts";
+import { TrustSite } from "./site.ts";
 
 const serialsOf = ({ members, name }: Spec): string[] =>
   members.flatMap(({ paths }) =>

@@ -1,9 +1,9 @@
 /** `certs rotate-ca --replace-supplied` on a real member. etcdctl judges, with the files of an exported client. */
 import { cpSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import { expect, onTestFinished, test } from "vitest";
-import { said } from "../cli/quorate.js";
-import { HandedCluster } from "../export/handed-cluster.js";
-import { opensslCa } from "../pki/openssl.js";
+import { said } from "../cli/quorate.ts";
+import { HandedCluster } from "../export/handed-cluster.ts";
+import { opensslCa } from "../pki/openssl.ts";
 
 const rotate = ["certs", "rotate-ca", "--replace-supplied", "--accept-downtime", "--yes"];
 

@@ -1,8 +1,8 @@
 /** A cluster file that turns TLS off for a cluster with data, or on for a stopped cluster, changes nothing. */
 import { describe, expect, it } from "vitest";
-import { attempt } from "../fake/attempt.js";
-import { FakeWorld } from "../fake/fake-world.js";
-import { sampleSpec } from "../fake/sample-spec.js";
+import { attempt } from "../fake/attempt.ts";
+import { FakeWorld } from "../fake/fake-world.ts";
+import { sampleSpec } from "../fake/sample-spec.ts";
 
 const withTls = sampleSpec();
 const without = sampleSpec({ tls: false });

@@ -3,11 +3,11 @@ import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { gunzipSync } from "node:zlib";
-import { nameOf } from "./case.js";
-import { describeLook, keysInDatabase, look, patientMs, type Look, type Seen } from "./judge.js";
-import { acknowledged } from "./prepare.js";
-import { objectsIn, type Breach } from "./rules.js";
-import type { Site } from "./site.js";
+import { nameOf } from "./case.ts";
+import { describeLook, keysInDatabase, look, patientMs, type Look, type Seen } from "./judge.ts";
+import { acknowledged } from "./prepare.ts";
+import { objectsIn, type Breach } from "./rules.ts";
+import type { Site } from "./site.ts";
 
 const lacking = (wanted: readonly string[], held: readonly string[]): string[] =>
   wanted.filter((key) => !held.includes(key));

@@ -1,13 +1,13 @@
 /** Does what doctor prints, and rule 5 about it. */
 import { existsSync } from "node:fs";
-import type { Diagnosis } from "../../src/engine/diagnosis/diagnosis.js";
-import type { Ended } from "../cli/quorate.js";
-import { followSteps, type Hands } from "../doctor/trials/operator.js";
-import { keysOf } from "./acts.js";
-import { nameOf } from "./case.js";
-import { describeLook, keysInDatabase, look, patientMs, type Look } from "./judge.js";
-import type { Breach } from "./rules.js";
-import type { Site } from "./site.js";
+import type { Diagnosis } from "../../src/engine/diagnosis/diagnosis.ts";
+import type { Ended } from "../cli/quorate.ts";
+import { followSteps, type Hands } from "../doctor/trials/operator.ts";
+import { keysOf } from "./acts.ts";
+import { nameOf } from "./case.ts";
+import { describeLook, keysInDatabase, look, patientMs, type Look } from "./judge.ts";
+import type { Breach } from "./rules.ts";
+import type { Site } from "./site.ts";
 
 /** A repair may uncover the next fault. */
 const mostRounds = 2;

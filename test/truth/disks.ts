@@ -1,6 +1,6 @@
 /** A member's data on a disk of its own, whose mount may be missing later. */
 import { existsSync } from "node:fs";
-import type { Subject } from "./subject.js";
+import type { Subject } from "./subject.ts";
 
 export async function moveToDisk(site: Subject, member: number): Promise<void> {
   const data = site.dataDirOf(member);

@@ -2,11 +2,11 @@
 import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { dirname } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import { tcpBalancer } from "../support/tcp-balancer.js";
-import { nameOf, type Change, type Of, type Primitive } from "./case.js";
-import { put } from "./gateway.js";
-import { groupOf, urlAt, type Site } from "./site.js";
-import { whileStopped } from "./subject.js";
+import { tcpBalancer } from "../support/tcp-balancer.ts";
+import { nameOf, type Change, type Of, type Primitive } from "./case.ts";
+import { put } from "./gateway.ts";
+import { groupOf, urlAt, type Site } from "./site.ts";
+import { whileStopped } from "./subject.ts";
 
 /** @param number of the disturbance in its case, from 0 */
 export async function disturbLocal(site: Site, one: Primitive, number: number): Promise<void> {

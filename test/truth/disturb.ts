@@ -1,14 +1,14 @@
 /** Applies disturbances, as an operator, a script or a failing machine could. */
 import { mkdirSync, rmSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
-import { damages } from "./catalogue/damage.js";
-import { nameOf, type Disturbance, type Of, type Primitive } from "./case.js";
-import { moveToDisk, unmount } from "./disks.js";
-import { put } from "./gateway.js";
-import { untilServing } from "./prepare.js";
-import { whileStopped, type Subject } from "./subject.js";
-import { transact } from "./transactions.js";
-import { flipValue } from "./wrong-value.js";
+import { damages } from "./catalogue/damage.ts";
+import { nameOf, type Disturbance, type Of, type Primitive } from "./case.ts";
+import { moveToDisk, unmount } from "./disks.ts";
+import { put } from "./gateway.ts";
+import { untilServing } from "./prepare.ts";
+import { whileStopped, type Subject } from "./subject.ts";
+import { transact } from "./transactions.ts";
+import { flipValue } from "./wrong-value.ts";
 
 /** Applies the kinds that only one place has. @param number of the disturbance in its case, from 0 */
 export type OfPlace = (one: Primitive, number: number) => Promise<void>;

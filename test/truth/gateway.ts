@@ -1,6 +1,6 @@
 /** Requests as a client sends them, through etcd's HTTP gateway: etcdctl cannot nest a transaction. */
-import { certificateFlags, user } from "./login.js";
-import type { Subject } from "./subject.js";
+import { certificateFlags, user } from "./login.ts";
+import type { Subject } from "./subject.ts";
 
 export interface Answer {
   /** Absent when etcd has refused the request, or has not answered in time. */

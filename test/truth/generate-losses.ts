@@ -3,10 +3,10 @@
  * Nothing here knows a cause of quorate.
  */
 import * as fc from "fast-check";
-import { draw } from "../support/draw.js";
-import type { Damage } from "./catalogue/damage.js";
-import type { Disturbance, Primitive, Repair, Transaction, TruthCase } from "./case.js";
-import { versions, weighted } from "./generate.js";
+import { draw } from "../support/draw.ts";
+import type { Damage } from "./catalogue/damage.ts";
+import type { Disturbance, Primitive, Repair, Transaction, TruthCase } from "./case.ts";
+import { versions, weighted } from "./generate.ts";
 
 const all = [0, 1, 2];
 

@@ -1,8 +1,8 @@
 /** Makes a case from a seed. Nothing here knows a cause of quorate. */
 import * as fc from "fast-check";
-import { draw } from "../support/draw.js";
-import { damages, type Damage } from "./catalogue/damage.js";
-import type { Act, Change, Disturbance, Part, Primitive, TruthCase } from "./case.js";
+import { draw } from "../support/draw.ts";
+import { damages, type Damage } from "./catalogue/damage.ts";
+import type { Act, Change, Disturbance, Part, Primitive, TruthCase } from "./case.ts";
 
 /** They take turns by the seed. The list is fixed, so that a seed means the same on every machine. */
 export const versions = ["3.4.23", "3.5.30", "3.6.16"] as const;

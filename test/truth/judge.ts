@@ -1,11 +1,11 @@
 /** What etcd's own tools see. Nothing here asks quorate, and nothing changes a key or a revision. */
 import { mkdtempSync, rmSync } from "node:fs";
 import { join } from "node:path";
-import { until } from "../support/until.js";
-import { nameOf } from "./case.js";
-import { certificateFlags } from "./login.js";
-import { end, urlAt, type Site } from "./site.js";
-import type { Subject } from "./subject.js";
+import { until } from "../support/until.ts";
+import { nameOf } from "./case.ts";
+import { certificateFlags } from "./login.ts";
+import { end, urlAt, type Site } from "./site.ts";
+import type { Subject } from "./subject.ts";
 
 /** The time for an answer. A look that would show a broken rule is repeated with the longer one. */
 export const quickMs = 1_500;

@@ -1,6 +1,6 @@
 /** How the judge and the clients get into a cluster with TLS and a login. openssl makes their certificates. */
 import { writeFileSync } from "node:fs";
-import type { Subject } from "./subject.js";
+import type { Subject } from "./subject.ts";
 
 export const user = { name: "app", password: "correct-horse-7" } as const;
 

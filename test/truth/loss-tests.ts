@@ -2,11 +2,11 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, test } from "vitest";
-import { checkout } from "../releases/releases.js";
-import { everyPoint, explores, seed } from "../support/matrix.js";
-import { describeCase, type TruthCase } from "./case.js";
-import { lossCaseOf } from "./generate-losses.js";
-import { Runner } from "./runner.js";
+import { checkout } from "../releases/releases.ts";
+import { everyPoint, explores, seed } from "../support/matrix.ts";
+import { describeCase, type TruthCase } from "./case.ts";
+import { lossCaseOf } from "./generate-losses.ts";
+import { Runner } from "./runner.ts";
 
 /** They have every combination of version, security and healing. */
 const perExploration = 18;

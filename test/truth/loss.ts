@@ -1,17 +1,17 @@
 /** Runs a repair with `--yes` alone and then with the cluster's name, and holds the rules 6 to 8 against it. */
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { keysOf } from "./acts.js";
-import { nameOf, type Repair } from "./case.js";
-import { directoriesOf } from "./disks.js";
-import { ask, patientMs } from "./judge.js";
-import { user } from "./login.js";
-import { acknowledged } from "./prepare.js";
-import { objectsIn, type Breach } from "./rules.js";
-import type { Site } from "./site.js";
-import { understated } from "./stated-loss.js";
-import type { Subject } from "./subject.js";
-import { holdersAt, type Holders } from "./wrong-value.js";
+import { keysOf } from "./acts.ts";
+import { nameOf, type Repair } from "./case.ts";
+import { directoriesOf } from "./disks.ts";
+import { ask, patientMs } from "./judge.ts";
+import { user } from "./login.ts";
+import { acknowledged } from "./prepare.ts";
+import { objectsIn, type Breach } from "./rules.ts";
+import type { Site } from "./site.ts";
+import { understated } from "./stated-loss.ts";
+import type { Subject } from "./subject.ts";
+import { holdersAt, type Holders } from "./wrong-value.ts";
 
 interface InUse extends Holders {
   /** The acknowledged keys that a member serves, or that etcd finds in its directory. */

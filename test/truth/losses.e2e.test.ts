@@ -1,6 +1,6 @@
 /** The cases of `npm run test:truth` that have local members. */
-import { needProgram } from "../support/programs.js";
-import { testLosses } from "./loss-tests.js";
+import { needProgram } from "../support/programs.ts";
+import { testLosses } from "./loss-tests.ts";
 
 needProgram("curl");
 needProgram("openssl");

@@ -2,13 +2,13 @@
 import { appendFileSync, mkdirSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { parseArgs } from "node:util";
-import { buildReleases, checkout, releases } from "../releases/releases.js";
-import { describeCase, type TruthCase } from "./case.js";
-import { caseOf } from "./generate.js";
-import { lossCaseOf } from "./generate-losses.js";
-import { describePlaceCase, placeCaseOf, places, type PlaceCase } from "./places/case.js";
-import { rules } from "./rules.js";
-import { Runner, type Result } from "./runner.js";
+import { buildReleases, checkout, releases } from "../releases/releases.ts";
+import { describeCase, type TruthCase } from "./case.ts";
+import { caseOf } from "./generate.ts";
+import { lossCaseOf } from "./generate-losses.ts";
+import { describePlaceCase, placeCaseOf, places, type PlaceCase } from "./places/case.ts";
+import { rules } from "./rules.ts";
+import { Runner, type Result } from "./runner.ts";
 
 const { values } = parseArgs({
   options: {
@@ -67,7 +67,7 @@ function describeResult(one: Case, { outcome, summary, breaches, folder }: Resul
 }
 
 async function openRunner(): Promise<Judging> {
-  if (place !== undefined) return new (await import("./places/runner.js")).PlaceRunner();
+  if (place !== undefined) return new (await import("./places/runner.ts")).PlaceRunner();
   const runner = new Runner(join(await folderOfBuild(values.release), "dist", "cli", "main.js"), values.keep);
   if (!runner.isIsolated) console.log("Without root, each case builds its own cluster, and none drops traffic.");
   return runner;

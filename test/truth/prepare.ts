@@ -1,12 +1,12 @@
 /** Builds the sound cluster of a layout with quorate, fills it, and backs it up. */
 import { copyFileSync, mkdirSync, writeFileSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
-import { etcdFolder } from "../support/etcd-binaries.js";
-import { until } from "../support/until.js";
-import { put } from "./gateway.js";
-import { ask, patientMs } from "./judge.js";
-import { certificateFlags, issueCertificates, securityOf } from "./login.js";
-import type { Subject } from "./subject.js";
+import { etcdFolder } from "../support/etcd-binaries.ts";
+import { until } from "../support/until.ts";
+import { put } from "./gateway.ts";
+import { ask, patientMs } from "./judge.ts";
+import { certificateFlags, issueCertificates, securityOf } from "./login.ts";
+import type { Subject } from "./subject.ts";
 
 const keysPerSnapshot = 50;
 

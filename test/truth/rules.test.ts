@@ -1,8 +1,8 @@
 /** The judge's pure rules can fail, and do not fail for a true statement. */
 import { expect, test } from "vitest";
-import { isSame, type Look, type Seen } from "./judge.js";
-import { brokenPromise, falseAlarm, objectsIn, type Situation } from "./rules.js";
-import { understated } from "./stated-loss.js";
+import { isSame, type Look, type Seen } from "./judge.ts";
+import { brokenPromise, falseAlarm, objectsIn, type Situation } from "./rules.ts";
+import { understated } from "./stated-loss.ts";
 
 const sound: Seen = { url: "a", writes: true, keys: { one: 2, two: 3 }, revision: 3, clusterId: "c1", term: 2 };
 const dead: Seen = { url: "b", writes: false, error: "no answer" };

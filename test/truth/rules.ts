@@ -1,7 +1,7 @@
 /** The rules, and the first two of them as functions of what quorate said and what the judge saw. Pure. */
-import type { Ended } from "../cli/quorate.js";
-import type { TruthCase } from "./case.js";
-import type { Look, Seen } from "./judge.js";
+import type { Ended } from "../cli/quorate.ts";
+import type { TruthCase } from "./case.ts";
+import type { Look, Seen } from "./judge.ts";
 
 export const rules = {
   1: "a verb exits 0, and the judge sees a fault that it promises to see",

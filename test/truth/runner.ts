@@ -7,14 +7,14 @@ import { mkdirSync, mkdtempSync, renameSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { promisify } from "node:util";
-import prepareLabs from "../lab/before-all.js";
-import { freePorts } from "../support/free-ports.js";
-import { dropsTraffic, type Layout, type TruthCase } from "./case.js";
-import { tryOnHosts } from "./hosts/trial.js";
-import { binaries, Cores, inNamespaces, namespaces } from "./isolation.js";
-import { portsPerSite } from "./site.js";
-import type { Judgement } from "./trial.js";
-import type { Order } from "./worker.js";
+import prepareLabs from "../lab/before-all.ts";
+import { freePorts } from "../support/free-ports.ts";
+import { dropsTraffic, type Layout, type TruthCase } from "./case.ts";
+import { tryOnHosts } from "./hosts/trial.ts";
+import { binaries, Cores, inNamespaces, namespaces } from "./isolation.ts";
+import { portsPerSite } from "./site.ts";
+import type { Judgement } from "./trial.ts";
+import type { Order } from "./worker.ts";
 
 const run = promisify(execFile);
 

@@ -1,9 +1,9 @@
 /** The folder of a local cluster: its members' files and processes, and the commands that are run in it. */
 import { spawn } from "node:child_process";
 import { closeSync, openSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
-import { until } from "../support/until.js";
-import { nameOf, type Layout } from "./case.js";
-import { Subject } from "./subject.js";
+import { until } from "../support/until.ts";
+import { nameOf, type Layout } from "./case.ts";
+import { Subject } from "./subject.ts";
 
 export interface Place {
   readonly folder: string;

@@ -2,10 +2,10 @@
 import { execFile, spawn, type ChildProcess } from "node:child_process";
 import { appendFileSync, existsSync } from "node:fs";
 import { join } from "node:path";
-import type { Ended } from "../cli/quorate.js";
-import { etcdFolder } from "../support/etcd-binaries.js";
-import { plainOutput } from "../support/plain-output.js";
-import { nameOf, type Layout } from "./case.js";
+import type { Ended } from "../cli/quorate.ts";
+import { etcdFolder } from "../support/etcd-binaries.ts";
+import { plainOutput } from "../support/plain-output.ts";
+import { nameOf, type Layout } from "./case.ts";
 
 export abstract class Subject {
   readonly members: readonly number[];

@@ -1,7 +1,7 @@
 /** Transactions of the kinds that have misled a replay or a hash. They write beside the keys that are counted. */
-import type { Transaction } from "./case.js";
-import { post, put } from "./gateway.js";
-import type { Subject } from "./subject.js";
+import type { Transaction } from "./case.ts";
+import { post, put } from "./gateway.ts";
+import type { Subject } from "./subject.ts";
 
 const key = btoa("/other/key");
 const writing = (value: string) => ({ request_put: { key, value: btoa(value) } });

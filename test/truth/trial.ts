@@ -1,16 +1,16 @@
 /** One case, in a folder that has a prepared cluster: disturbs it, lets quorate speak and act, and judges that. */
 import { writeFileSync } from "node:fs";
-import type { Ended } from "../cli/quorate.js";
-import { judgeBackups, judgeRepair } from "./acts.js";
-import { judgeAdvice } from "./advice.js";
-import { describeCase, nameOf, type TruthCase } from "./case.js";
-import { disturbAll } from "./disturb.js";
-import { disturbLocal } from "./disturb-local.js";
-import { ask, describeLook, isSame, look, patientMs, type Look } from "./judge.js";
-import { judgeLoss, judgeReplacement } from "./loss.js";
-import { keep, releaseOf, untilServing } from "./prepare.js";
-import { brokenPromise, falseAlarm, promises, type Breach, type ReadingVerb, type Situation } from "./rules.js";
-import type { Site } from "./site.js";
+import type { Ended } from "../cli/quorate.ts";
+import { judgeBackups, judgeRepair } from "./acts.ts";
+import { judgeAdvice } from "./advice.ts";
+import { describeCase, nameOf, type TruthCase } from "./case.ts";
+import { disturbAll } from "./disturb.ts";
+import { disturbLocal } from "./disturb-local.ts";
+import { ask, describeLook, isSame, look, patientMs, type Look } from "./judge.ts";
+import { judgeLoss, judgeReplacement } from "./loss.ts";
+import { keep, releaseOf, untilServing } from "./prepare.ts";
+import { brokenPromise, falseAlarm, promises, type Breach, type ReadingVerb, type Situation } from "./rules.ts";
+import type { Site } from "./site.ts";
 
 export interface Judgement {
   /** unstable: the cluster kept changing while quorate looked, so there is no verdict. */

@@ -2,12 +2,12 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, test } from "vitest";
-import { checkout } from "../releases/releases.js";
-import { everyPoint, seed } from "../support/matrix.js";
-import { needProgram } from "../support/programs.js";
-import { describeCase, type TruthCase } from "./case.js";
-import { caseOf } from "./generate.js";
-import { Runner } from "./runner.js";
+import { checkout } from "../releases/releases.ts";
+import { everyPoint, seed } from "../support/matrix.ts";
+import { needProgram } from "../support/programs.ts";
+import { describeCase, type TruthCase } from "./case.ts";
+import { caseOf } from "./generate.ts";
+import { Runner } from "./runner.ts";
 
 needProgram("curl");
 

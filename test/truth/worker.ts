@@ -1,8 +1,8 @@
 /** The process of one case, or of one preparation. It prints its judgement as JSON. */
-import type { Layout, TruthCase } from "./case.js";
-import { prepare } from "./prepare.js";
-import { Site, type Place } from "./site.js";
-import { Trial } from "./trial.js";
+import type { Layout, TruthCase } from "./case.ts";
+import { prepare } from "./prepare.ts";
+import { Site, type Place } from "./site.ts";
+import { Trial } from "./trial.ts";
 
 export interface Order {
   readonly place: Place;

@@ -1,7 +1,7 @@
 /** Changes a byte of a value in a member's database, and finds the members that serve the wrong value. */
 import { closeSync, openSync, readFileSync, writeSync } from "node:fs";
-import { certificateFlags } from "./login.js";
-import type { Subject } from "./subject.js";
+import { certificateFlags } from "./login.ts";
+import type { Subject } from "./subject.ts";
 
 const key = "/kept/77";
 const right = "value";

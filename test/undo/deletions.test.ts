@@ -1,14 +1,14 @@
 import { describe, expect, it } from "vitest";
-import { compare, op } from "../../src/adapters/etcd/keys/txn.js";
-import { decodeObject } from "../../src/data/kubernetes/decode/decode-object.js";
-import { editedValue } from "../../src/data/kubernetes/decode/edit-value.js";
-import { candidatesIn, obviousCandidate, type Candidate } from "../../src/data/undo/candidates.js";
-import { doubtAbout } from "../../src/data/undo/doubts.js";
-import { deletionLines } from "../../src/render/deletion-lines.js";
-import { styleOf } from "../../src/cli/terminal.js";
-import { connect } from "../../src/index.js";
-import { quorate } from "../cli/memory-terminal.js";
-import { stored as captured } from "../kubernetes/captured.js";
+import { compare, op } from "../../src/adapters/etcd/keys/txn.ts";
+import { decodeObject } from "../../src/data/kubernetes/decode/decode-object.ts";
+import { editedValue } from "../../src/data/kubernetes/decode/edit-value.ts";
+import { candidatesIn, obviousCandidate, type Candidate } from "../../src/data/undo/candidates.ts";
+import { doubtAbout } from "../../src/data/undo/doubts.ts";
+import { deletionLines } from "../../src/render/deletion-lines.ts";
+import { styleOf } from "../../src/cli/terminal.ts";
+import { connect } from "../../src/index.ts";
+import { quorate } from "../cli/memory-terminal.ts";
+import { stored as captured } from "../kubernetes/captured.ts";
 import {
   grant,
   guarded,
@@ -22,7 +22,7 @@ import {
   valuesOf,
   withUsers,
   type Changes,
-} from "./histories.js";
+} from "./histories.ts";
 
 const inHistory = (byRevision: Record<number, Changes>): Candidate[] => candidatesIn([stored("history", byRevision)]);
 const ids = (candidates: readonly Candidate[]): string[] => candidates.map(({ deletion }) => deletion.id);

@@ -3,19 +3,19 @@
  * QUORATE_UNDO_SEEDS chooses the workloads, such as `1-200`.
  */
 import { afterAll, expect, it, onTestFinished } from "vitest";
-import { messageOf } from "../../src/adapters/etcd/wal/fields.js";
-import type { LogEntry } from "../../src/adapters/etcd/wal/raft-log.js";
-import { FolderFiles } from "../../src/data/salvage/folder-files.js";
-import { candidatesIn, type Candidate } from "../../src/data/undo/candidates.js";
-import { snapshotHistory, withSavedHistory } from "../../src/data/undo/snapshot-history.js";
-import { ValueBudget } from "../../src/data/undo/value-budget.js";
-import { walHistory } from "../../src/data/undo/wal-history.js";
-import { minorVersions } from "../support/etcd-binaries.js";
-import { seed as firstSeed } from "../support/matrix.js";
-import { realEtcd } from "../support/real-etcd.js";
-import { everyKey } from "./histories.js";
-import { textOf } from "./workload/clients.js";
-import { runWorkload, type Workload } from "./workload/run-workload.js";
+import { messageOf } from "../../src/adapters/etcd/wal/fields.ts";
+import type { LogEntry } from "../../src/adapters/etcd/wal/raft-log.ts";
+import { FolderFiles } from "../../src/data/salvage/folder-files.ts";
+import { candidatesIn, type Candidate } from "../../src/data/undo/candidates.ts";
+import { snapshotHistory, withSavedHistory } from "../../src/data/undo/snapshot-history.ts";
+import { ValueBudget } from "../../src/data/undo/value-budget.ts";
+import { walHistory } from "../../src/data/undo/wal-history.ts";
+import { minorVersions } from "../support/etcd-binaries.ts";
+import { seed as firstSeed } from "../support/matrix.ts";
+import { realEtcd } from "../support/real-etcd.ts";
+import { everyKey } from "./histories.ts";
+import { textOf } from "./workload/clients.ts";
+import { runWorkload, type Workload } from "./workload/run-workload.ts";
 
 const [from = 1, to = from] = (process.env["QUORATE_UNDO_SEEDS"] ?? `${firstSeed}-${firstSeed + 7}`)
   .split("-")

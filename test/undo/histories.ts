@@ -1,16 +1,16 @@
 /** Histories and WALs, written by hand. */
 import { BinaryWriter } from "@bufbuild/protobuf/wire";
-import type { Restrictions } from "../../src/adapters/etcd/database/restrictions.js";
-import { compare, op } from "../../src/adapters/etcd/keys/txn.js";
-import { KeyValue } from "../../src/adapters/etcd/proto/kv.js";
-import { TxnRequest, type RequestOp } from "../../src/adapters/etcd/proto/rpc.js";
-import { messageOf } from "../../src/adapters/etcd/wal/fields.js";
-import type { LogEntry } from "../../src/adapters/etcd/wal/raft-log.js";
-import { emptyLog } from "../../src/adapters/etcd/wal/read-log.js";
-import type { Candidate } from "../../src/data/undo/candidates.js";
-import type { HistorySource, KeyHistory, Subject } from "../../src/data/undo/history.js";
-import { ValueBudget } from "../../src/data/undo/value-budget.js";
-import { walHistory, type WalReading } from "../../src/data/undo/wal-history.js";
+import type { Restrictions } from "../../src/adapters/etcd/database/restrictions.ts";
+import { compare, op } from "../../src/adapters/etcd/keys/txn.ts";
+import { KeyValue } from "../../src/adapters/etcd/proto/kv.ts";
+import { TxnRequest, type RequestOp } from "../../src/adapters/etcd/proto/rpc.ts";
+import { messageOf } from "../../src/adapters/etcd/wal/fields.ts";
+import type { LogEntry } from "../../src/adapters/etcd/wal/raft-log.ts";
+import { emptyLog } from "../../src/adapters/etcd/wal/read-log.ts";
+import type { Candidate } from "../../src/data/undo/candidates.ts";
+import type { HistorySource, KeyHistory, Subject } from "../../src/data/undo/history.ts";
+import { ValueBudget } from "../../src/data/undo/value-budget.ts";
+import { walHistory, type WalReading } from "../../src/data/undo/wal-history.ts";
 
 /** null deletes the key. */
 export type Changes = Readonly<Record<string, string | Uint8Array | null | Partial<KeyValue>>>;

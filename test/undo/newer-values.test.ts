@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import type { Member } from "../../src/adapters/etcd/cluster.js";
-import { keyWithNewerValue } from "../../src/data/undo/newer-values.js";
+import type { Member } from "../../src/adapters/etcd/cluster.ts";
+import { keyWithNewerValue } from "../../src/data/undo/newer-values.ts";
 
 /** @param answers the revision of each deletion that the watch reports, in an answer of its own */
 async function answersRead(newest: bigint, answers: readonly bigint[]) {

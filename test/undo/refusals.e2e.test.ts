@@ -2,9 +2,9 @@
 import { readFileSync, rmSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { said, type Ended } from "../cli/quorate.js";
-import { compare, op } from "../etcd-client/client.js";
-import { BrokenCluster } from "../recovery/broken-cluster.js";
+import { said, type Ended } from "../cli/quorate.ts";
+import { compare, op } from "../etcd-client/client.ts";
+import { BrokenCluster } from "../recovery/broken-cluster.ts";
 
 const cluster = new BrokenCluster("3.5.30");
 const tenKeys: readonly string[] = Array.from({ length: 10 }, (_, at) => `/ten/${at}`);

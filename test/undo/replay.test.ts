@@ -1,15 +1,15 @@
 /** Single rules of the replay of a WAL. differential.e2e.test.ts compares the whole of it with etcd. */
 import { describe, expect, it } from "vitest";
-import { compare, op } from "../../src/adapters/etcd/keys/txn.js";
-import { AlarmType } from "../../src/adapters/etcd/proto/rpc.js";
-import { emptyLog } from "../../src/adapters/etcd/wal/read-log.js";
-import { styleOf } from "../../src/cli/terminal.js";
-import { candidatesIn, type Candidate } from "../../src/data/undo/candidates.js";
-import { lossesIn } from "../../src/data/undo/other-losses.js";
-import { openKeys, possibleLines, possibleValues } from "../../src/data/undo/possible-values.js";
-import { ValueBudget } from "../../src/data/undo/value-budget.js";
-import { walHistory } from "../../src/data/undo/wal-history.js";
-import { possibleValueLines, shortfallLines } from "../../src/render/deletion-lines.js";
+import { compare, op } from "../../src/adapters/etcd/keys/txn.ts";
+import { AlarmType } from "../../src/adapters/etcd/proto/rpc.ts";
+import { emptyLog } from "../../src/adapters/etcd/wal/read-log.ts";
+import { styleOf } from "../../src/cli/terminal.ts";
+import { candidatesIn, type Candidate } from "../../src/data/undo/candidates.ts";
+import { lossesIn } from "../../src/data/undo/other-losses.ts";
+import { openKeys, possibleLines, possibleValues } from "../../src/data/undo/possible-values.ts";
+import { ValueBudget } from "../../src/data/undo/value-budget.ts";
+import { walHistory } from "../../src/data/undo/wal-history.ts";
+import { possibleValueLines, shortfallLines } from "../../src/render/deletion-lines.ts";
 import {
   everyKey,
   giveRole,
@@ -23,7 +23,7 @@ import {
   unrestricted,
   valuesOf,
   withUsers,
-} from "./histories.js";
+} from "./histories.ts";
 
 const layout = { style: styleOf(false), width: 80, brief: true };
 const compacted = stored("history", { 900: {} });

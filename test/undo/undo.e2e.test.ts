@@ -4,14 +4,14 @@ import { rmSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { compare, op } from "../../src/adapters/etcd/keys/txn.js";
-import { editedValue } from "../../src/data/kubernetes/decode/edit-value.js";
-import { open } from "../../src/index.js";
-import { archivedCluster, type ArchivedCluster } from "../archive/archived-cluster.js";
-import { said } from "../cli/quorate.js";
-import { stored } from "../kubernetes/captured.js";
-import { manifest } from "../kubernetes/manifests.js";
-import { etcdFolder } from "../support/etcd-binaries.js";
+import { compare, op } from "../../src/adapters/etcd/keys/txn.ts";
+import { editedValue } from "../../src/data/kubernetes/decode/edit-value.ts";
+import { open } from "../../src/index.ts";
+import { archivedCluster, type ArchivedCluster } from "../archive/archived-cluster.ts";
+import { said } from "../cli/quorate.ts";
+import { stored } from "../kubernetes/captured.ts";
+import { manifest } from "../kubernetes/manifests.ts";
+import { etcdFolder } from "../support/etcd-binaries.ts";
 
 let cluster: ArchivedCluster;
 

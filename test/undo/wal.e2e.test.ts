@@ -1,16 +1,16 @@
 /** What is read from a WAL, compared with what etcd has made of the same requests. */
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import type { RequestOp } from "../../src/adapters/etcd/proto/rpc.js";
-import { FolderFiles } from "../../src/data/salvage/folder-files.js";
-import type { KeyHistory } from "../../src/data/undo/history.js";
-import { snapshotHistory, withSavedHistory, type SnapshotHistory } from "../../src/data/undo/snapshot-history.js";
-import { ValueBudget } from "../../src/data/undo/value-budget.js";
-import { walHistory } from "../../src/data/undo/wal-history.js";
-import { compare, op, openClient, type EtcdClient } from "../etcd-client/client.js";
-import { onVersion, seed } from "../support/matrix.js";
-import { realEtcd, type RealEtcd } from "../support/real-etcd.js";
-import { everyKey } from "./histories.js";
+import type { RequestOp } from "../../src/adapters/etcd/proto/rpc.ts";
+import { FolderFiles } from "../../src/data/salvage/folder-files.ts";
+import type { KeyHistory } from "../../src/data/undo/history.ts";
+import { snapshotHistory, withSavedHistory, type SnapshotHistory } from "../../src/data/undo/snapshot-history.ts";
+import { ValueBudget } from "../../src/data/undo/value-budget.ts";
+import { walHistory } from "../../src/data/undo/wal-history.ts";
+import { compare, op, openClient, type EtcdClient } from "../etcd-client/client.ts";
+import { onVersion, seed } from "../support/matrix.ts";
+import { realEtcd, type RealEtcd } from "../support/real-etcd.ts";
+import { everyKey } from "./histories.ts";
 
 const requests = 600;
 

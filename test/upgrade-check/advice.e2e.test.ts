@@ -2,12 +2,12 @@
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { execute } from "../lab/execute.js";
-import { project } from "../lab/folders.js";
-import { etcdFolder } from "../support/etcd-binaries.js";
-import { freePorts } from "../support/free-ports.js";
-import { alterValue, HandCluster } from "./by-hand.js";
-import { check, quorate } from "./operator.js";
+import { execute } from "../lab/execute.ts";
+import { project } from "../lab/folders.ts";
+import { etcdFolder } from "../support/etcd-binaries.ts";
+import { freePorts } from "../support/free-ports.ts";
+import { alterValue, HandCluster } from "./by-hand.ts";
+import { check, quorate } from "./operator.ts";
 
 async function withPassword(version: string) {
   const cluster = await HandCluster.start({ version, flags: { "bcrypt-cost": "4" } });

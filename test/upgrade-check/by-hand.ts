@@ -4,11 +4,11 @@ import { closeSync, cpSync, mkdtempSync, openSync, readFileSync, rmSync, writeSy
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { onTestFinished } from "vitest";
-import { execute } from "../lab/execute.js";
-import { etcdFolder } from "../support/etcd-binaries.js";
-import { freePorts } from "../support/free-ports.js";
-import { httpStatus } from "../support/http-status.js";
-import { until } from "../support/until.js";
+import { execute } from "../lab/execute.ts";
+import { etcdFolder } from "../support/etcd-binaries.ts";
+import { freePorts } from "../support/free-ports.ts";
+import { httpStatus } from "../support/http-status.ts";
+import { until } from "../support/until.ts";
 
 type Settings = Record<string, string>;
 

@@ -2,8 +2,8 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { HandCluster } from "./by-hand.js";
-import { check, restartWith } from "./operator.js";
+import { HandCluster } from "./by-hand.ts";
+import { check, restartWith } from "./operator.ts";
 
 test("an empty auto-compaction-mode in a configuration file blocks, and a bare key does not", async () => {
   const cluster = await HandCluster.start({ version: "3.5.35" });

@@ -2,8 +2,8 @@
 import { rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { HandCluster, type Start } from "./by-hand.js";
-import { check, restartWith } from "./operator.js";
+import { HandCluster, type Start } from "./by-hand.ts";
+import { check, restartWith } from "./operator.ts";
 
 interface LookAlike extends Start {
   readonly title: string;

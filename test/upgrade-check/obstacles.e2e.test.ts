@@ -2,10 +2,10 @@
 import { readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { freePorts } from "../support/free-ports.js";
-import { needProgram } from "../support/programs.js";
-import { HandCluster, type Start } from "./by-hand.js";
-import { check, follow, restartWith } from "./operator.js";
+import { freePorts } from "../support/free-ports.ts";
+import { needProgram } from "../support/programs.ts";
+import { HandCluster, type Start } from "./by-hand.ts";
+import { check, follow, restartWith } from "./operator.ts";
 
 needProgram("curl");
 

@@ -1,12 +1,12 @@
 /** Runs the check, and does what its steps say, from their words alone. */
 import { join } from "node:path";
 import { expect } from "vitest";
-import type { UpgradeCheck } from "../../src/index.js";
-import { answers } from "../cli/output.js";
-import { execute } from "../lab/execute.js";
-import { project } from "../lab/folders.js";
-import { etcdFolder } from "../support/etcd-binaries.js";
-import type { HandCluster } from "./by-hand.js";
+import type { UpgradeCheck } from "../../src/index.ts";
+import { answers } from "../cli/output.ts";
+import { execute } from "../lab/execute.ts";
+import { project } from "../lab/folders.ts";
+import { etcdFolder } from "../support/etcd-binaries.ts";
+import type { HandCluster } from "./by-hand.ts";
 
 /** @param version the new one. It and the members' own are on PATH. */
 export function quorate({ folder, first }: HandCluster, version: string, ...args: string[]) {

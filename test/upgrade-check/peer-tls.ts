@@ -2,7 +2,7 @@
 import { execFileSync } from "node:child_process";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
-import type { HandCluster } from "./by-hand.js";
+import type { HandCluster } from "./by-hand.ts";
 
 export interface Issue {
   /** Further arguments of the command that signs it. */

@@ -1,11 +1,11 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { commandLineFlags } from "../../src/engine/observe/flags.js";
-import { readTls, tlsOnHost } from "../../src/jobs/upgrade/check/read-tls.js";
-import { localTrial } from "../host/local-trial.js";
-import { certificateFaults } from "../../src/data/upgrade/certificate-rules.js";
-import { testAuthority } from "../support/test-certificates.js";
+import { commandLineFlags } from "../../src/engine/observe/flags.ts";
+import { readTls, tlsOnHost } from "../../src/jobs/upgrade/check/read-tls.ts";
+import { localTrial } from "../host/local-trial.ts";
+import { certificateFaults } from "../../src/data/upgrade/certificate-rules.ts";
+import { testAuthority } from "../support/test-certificates.ts";
 
 test("a missing key is noticed, also where keys stay on their hosts", async () => {
   const trial = await localTrial();

@@ -2,10 +2,10 @@
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { needProgram } from "../support/programs.js";
-import { alterValue, HandCluster, type Start } from "./by-hand.js";
-import { check, follow } from "./operator.js";
-import { addCrlInPem, issue, makeCa, makeKey, securePeers } from "./peer-tls.js";
+import { needProgram } from "../support/programs.ts";
+import { alterValue, HandCluster, type Start } from "./by-hand.ts";
+import { check, follow } from "./operator.ts";
+import { addCrlInPem, issue, makeCa, makeKey, securePeers } from "./peer-tls.ts";
 
 needProgram("openssl");
 

@@ -1,12 +1,12 @@
 /** The verdict and the words of a check, from what was seen. The e2e files beside this one judge with real etcd. */
 import { expect, test } from "vitest";
-import { messageOf } from "../../src/adapters/etcd/wal/fields.js";
-import { cutOffEntry, isCutOffEntry } from "../../src/data/salvage/cut-off.js";
-import type { SeenMember, SeenUpgrade, Setting } from "../../src/engine/upgrade/check.js";
-import { judgeUpgrade } from "../../src/engine/upgrade/judge-upgrade.js";
-import { flagsToTry, unknownFlags } from "../../src/engine/upgrade/settings.js";
-import { askedVersion, targetAfter } from "../../src/engine/upgrade/target.js";
-import type { Site } from "../../src/platforms/site.js";
+import { messageOf } from "../../src/adapters/etcd/wal/fields.ts";
+import { cutOffEntry, isCutOffEntry } from "../../src/data/salvage/cut-off.ts";
+import type { SeenMember, SeenUpgrade, Setting } from "../../src/engine/upgrade/check.ts";
+import { judgeUpgrade } from "../../src/engine/upgrade/judge-upgrade.ts";
+import { flagsToTry, unknownFlags } from "../../src/engine/upgrade/settings.ts";
+import { askedVersion, targetAfter } from "../../src/engine/upgrade/target.ts";
+import type { Site } from "../../src/platforms/site.ts";
 
 const listed = [{ id: "a", name: "etcd-0", peerUrls: ["http://a:2380"], clientUrls: [], isLearner: false }];
 const v2 = { keys: [], hiddenKeys: [], users: [], roles: [], isAuthEnabled: false };

@@ -4,14 +4,14 @@ import { readdirSync, readFileSync, utimesSync, writeFileSync } from "node:fs";
 import { createServer } from "node:net";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { connect } from "../../src/index.js";
-import { execute } from "../lab/execute.js";
-import { project } from "../lab/folders.js";
-import { etcdFolder } from "../support/etcd-binaries.js";
-import { freePorts } from "../support/free-ports.js";
-import { realEtcd } from "../support/real-etcd.js";
-import { HandCluster } from "./by-hand.js";
-import { check, quorate, restartWith } from "./operator.js";
+import { connect } from "../../src/index.ts";
+import { execute } from "../lab/execute.ts";
+import { project } from "../lab/folders.ts";
+import { etcdFolder } from "../support/etcd-binaries.ts";
+import { freePorts } from "../support/free-ports.ts";
+import { realEtcd } from "../support/real-etcd.ts";
+import { HandCluster } from "./by-hand.ts";
+import { check, quorate, restartWith } from "./operator.ts";
 
 const ids = (findings: readonly { id: string }[]) => findings.map(({ id }) => id);
 

@@ -1,11 +1,11 @@
 /** What every vault must do. */
 import { randomBytes, randomUUID } from "node:crypto";
 import { beforeEach, expect, test } from "vitest";
-import { parseVault } from "../../src/cluster-file/vault-url.js";
-import { withReadAhead } from "../../src/adapters/vault/in-bulk.js";
-import { openVault } from "../../src/adapters/vault/open-vault.js";
-import type { Vault } from "../../src/adapters/vault/vault.js";
-import { wholeOf } from "../../src/adapters/vault/whole.js";
+import { parseVault } from "../../src/cluster-file/vault-url.ts";
+import { withReadAhead } from "../../src/adapters/vault/in-bulk.ts";
+import { openVault } from "../../src/adapters/vault/open-vault.ts";
+import type { Vault } from "../../src/adapters/vault/vault.ts";
+import { wholeOf } from "../../src/adapters/vault/whole.ts";
 
 export function vaultAt(url: string, timeoutMs = 120_000): Promise<Vault> {
   const spec = parseVault(url, (path) => path);

@@ -2,8 +2,8 @@ import { existsSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from "nod
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
-import { smallDisk } from "../support/small-disk.js";
-import { vaultAt, vaultContract } from "./contract.js";
+import { smallDisk } from "../support/small-disk.ts";
+import { vaultAt, vaultContract } from "./contract.ts";
 
 const root = mkdtempSync(join(tmpdir(), "quorate-vault-"));
 afterAll(() => rmSync(root, { recursive: true }));

@@ -6,9 +6,9 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { S3 } from "@aws-sdk/client-s3";
 import { vi } from "vitest";
-import { project } from "../lab/folders.js";
-import { freePorts } from "../support/free-ports.js";
-import { until } from "../support/until.js";
+import { project } from "../lab/folders.ts";
+import { freePorts } from "../support/free-ports.ts";
+import { until } from "../support/until.ts";
 
 /** Has the buckets `plain` and `locking`, and puts its credentials into the environment. */
 export async function startS3Server() {

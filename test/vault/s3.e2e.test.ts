@@ -3,11 +3,11 @@ import { mkdirSync, writeFileSync } from "node:fs";
 import { connect, createServer, type AddressInfo } from "node:net";
 import { join } from "node:path";
 import { afterAll, expect, onTestFinished, test, vi } from "vitest";
-import { wholeOf } from "../../src/adapters/vault/whole.js";
-import { BackupSite, flipByte } from "../backup/site.js";
-import { tcpProxy } from "../support/tcp-proxy.js";
-import { vaultAt, vaultContract } from "./contract.js";
-import { startS3Server } from "./s3-server.js";
+import { wholeOf } from "../../src/adapters/vault/whole.ts";
+import { BackupSite, flipByte } from "../backup/site.ts";
+import { tcpProxy } from "../support/tcp-proxy.ts";
+import { vaultAt, vaultContract } from "./contract.ts";
+import { startS3Server } from "./s3-server.ts";
 
 const server = await startS3Server();
 afterAll(() => server.stop());

@@ -1,9 +1,9 @@
 /** The S3 vault against a mock with the quirks that are reported of real stores. */
 import { afterAll, beforeEach, describe, expect, onTestFinished, test, vi } from "vitest";
-import { removeInBatches } from "../../src/adapters/vault/in-bulk.js";
-import { wholeOf } from "../../src/adapters/vault/whole.js";
-import { vaultAt, vaultContract } from "./contract.js";
-import { mockEnvironment, MockS3, type Quirks } from "./mock-s3.js";
+import { removeInBatches } from "../../src/adapters/vault/in-bulk.ts";
+import { wholeOf } from "../../src/adapters/vault/whole.ts";
+import { vaultAt, vaultContract } from "./contract.ts";
+import { mockEnvironment, MockS3, type Quirks } from "./mock-s3.ts";
 
 const store = await MockS3.start();
 afterAll(() => {

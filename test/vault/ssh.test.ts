@@ -3,9 +3,9 @@ import { existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync 
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, onTestFinished, test, vi } from "vitest";
-import { removeInBatches, withReadAhead } from "../../src/adapters/vault/in-bulk.js";
-import { wholeOf } from "../../src/adapters/vault/whole.js";
-import { vaultAt, vaultContract } from "./contract.js";
+import { removeInBatches, withReadAhead } from "../../src/adapters/vault/in-bulk.ts";
+import { wholeOf } from "../../src/adapters/vault/whole.ts";
+import { vaultAt, vaultContract } from "./contract.ts";
 
 const root = mkdtempSync(join(tmpdir(), "quorate-ssh-vault-"));
 const losesAnswer = join(root, "loses-answer");

@@ -1,11 +1,11 @@
 import { appendFileSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
-import { sha256Of } from "../../src/base/files/digest.js";
-import { openAudit, readAudit } from "../../src/serve/web/audit.js";
-import { openSessions } from "../../src/serve/web/sessions.js";
-import { loadTokens } from "../../src/serve/web/tokens.js";
-import { newFolder } from "./site.js";
+import { sha256Of } from "../../src/base/files/digest.ts";
+import { openAudit, readAudit } from "../../src/serve/web/audit.ts";
+import { openSessions } from "../../src/serve/web/sessions.ts";
+import { loadTokens } from "../../src/serve/web/tokens.ts";
+import { newFolder } from "./site.ts";
 
 const [ann, bob] = [
   { name: "ann", role: "operator" },

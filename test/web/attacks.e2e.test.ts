@@ -2,11 +2,11 @@
 import { mkdirSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
-import { auditFileOf } from "../../src/serve/web/serve.js";
-import { caFileOf } from "../../src/serve/web/tls.js";
-import { until } from "../support/until.js";
-import { ask } from "./served.js";
-import { startSite } from "./site.js";
+import { auditFileOf } from "../../src/serve/web/serve.ts";
+import { caFileOf } from "../../src/serve/web/tls.ts";
+import { until } from "../support/until.ts";
+import { ask } from "./served.ts";
+import { startSite } from "./site.ts";
 
 const body = { digest: "abc", name: "prod" };
 const apply = "/api/clusters/prod/apply";

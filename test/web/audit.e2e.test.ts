@@ -1,12 +1,12 @@
 /** The audit trail in a real browser, and what the page does when `quorate serve` refuses or is away. */
 import { afterAll, expect, it } from "vitest";
-import { QuorateError } from "../../src/base/errors/errors.js";
-import type { RunView } from "../../src/serve/web/protocol.js";
-import { needProgram } from "../support/programs.js";
-import { expectText, expectUsable, newPage } from "./browser.js";
-import { launch, signIn } from "./chromium.js";
-import { startSite } from "./site.js";
-import { threeMembers } from "./three-members.js";
+import { QuorateError } from "../../src/base/errors/errors.ts";
+import type { RunView } from "../../src/serve/web/protocol.ts";
+import { needProgram } from "../support/programs.ts";
+import { expectText, expectUsable, newPage } from "./browser.ts";
+import { launch, signIn } from "./chromium.ts";
+import { startSite } from "./site.ts";
+import { threeMembers } from "./three-members.ts";
 
 const browser = await launch(needProgram("chromium"));
 afterAll(() => browser.close());

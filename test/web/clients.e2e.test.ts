@@ -1,9 +1,9 @@
 /** The card of the listed clients in a real browser, with a state that the test sets. */
 import { afterAll, it } from "vitest";
-import { needProgram } from "../support/programs.js";
-import { expectText, expectUsable, newPage } from "./browser.js";
-import { launch, signIn } from "./chromium.js";
-import { startSite, unobserved } from "./site.js";
+import { needProgram } from "../support/programs.ts";
+import { expectText, expectUsable, newPage } from "./browser.ts";
+import { launch, signIn } from "./chromium.ts";
+import { startSite, unobserved } from "./site.ts";
 
 const browser = await launch(needProgram("chromium"));
 afterAll(() => browser.close());

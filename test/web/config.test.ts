@@ -1,12 +1,12 @@
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";
-import type { QuorateErrors } from "../../src/base/errors/errors.js";
-import { readConfigFile } from "../../src/serve/web/config-file.js";
-import { configSchema } from "../../src/serve/web/config-schema.js";
-import { resolveConfig } from "../../src/serve/web/config.js";
-import { tlsOf } from "../../src/serve/web/tls.js";
-import { newFolder } from "./site.js";
+import type { QuorateErrors } from "../../src/base/errors/errors.ts";
+import { readConfigFile } from "../../src/serve/web/config-file.ts";
+import { configSchema } from "../../src/serve/web/config-schema.ts";
+import { resolveConfig } from "../../src/serve/web/config.ts";
+import { tlsOf } from "../../src/serve/web/tls.ts";
+import { newFolder } from "./site.ts";
 
 async function read(text: string) {
   const folder = newFolder();

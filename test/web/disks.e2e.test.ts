@@ -1,11 +1,11 @@
 /** The members' free disk space in a real browser, with a state that the test sets. */
 import { afterAll, it } from "vitest";
-import type { MemberDisk } from "../../src/engine/observe/member-disk.js";
-import type { MemberState } from "../../src/serve/web/protocol.js";
-import { needProgram } from "../support/programs.js";
-import { expectText, expectUsable, newPage } from "./browser.js";
-import { launch, signIn } from "./chromium.js";
-import { startSite, unobserved } from "./site.js";
+import type { MemberDisk } from "../../src/engine/observe/member-disk.ts";
+import type { MemberState } from "../../src/serve/web/protocol.ts";
+import { needProgram } from "../support/programs.ts";
+import { expectText, expectUsable, newPage } from "./browser.ts";
+import { launch, signIn } from "./chromium.ts";
+import { startSite, unobserved } from "./site.ts";
 
 const browser = await launch(needProgram("chromium"));
 afterAll(() => browser.close());

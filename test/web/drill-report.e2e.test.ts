@@ -2,14 +2,14 @@
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { afterAll, expect, it } from "vitest";
-import { writeDrillReport } from "../../src/cli/report-file.js";
-import type { DrillReport } from "../../src/index.js";
-import { timelineOf } from "../../src/jobs/drill/conclude.js";
-import { needProgram } from "../support/programs.js";
-import { soundHistory } from "../workload/sample-history.js";
-import { expectText, expectUsable, newPage } from "./browser.js";
-import { launch } from "./chromium.js";
-import { newFolder } from "./site.js";
+import { writeDrillReport } from "../../src/cli/report-file.ts";
+import type { DrillReport } from "../../src/index.ts";
+import { timelineOf } from "../../src/jobs/drill/conclude.ts";
+import { needProgram } from "../support/programs.ts";
+import { soundHistory } from "../workload/sample-history.ts";
+import { expectText, expectUsable, newPage } from "./browser.ts";
+import { launch } from "./chromium.ts";
+import { newFolder } from "./site.ts";
 
 const browser = await launch(needProgram("chromium"));
 afterAll(() => browser.close());

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
-import { figuresOf } from "../../src/serve/monitor/figures.js";
-import { mebibyte, memberOf, roomy, silentMember } from "./three-members.js";
+import { figuresOf } from "../../src/serve/monitor/figures.ts";
+import { mebibyte, memberOf, roomy, silentMember } from "./three-members.ts";
 
 it("has no figure that no member reports", () => expect(figuresOf([silentMember("a")])).toEqual({}));
 

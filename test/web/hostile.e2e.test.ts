@@ -2,11 +2,11 @@
 import { once } from "node:events";
 import { createServer } from "node:http";
 import { afterAll, expect, it, onTestFinished } from "vitest";
-import { freePorts } from "../support/free-ports.js";
-import { needProgram } from "../support/programs.js";
-import { expectText, expectUsable, newPage } from "./browser.js";
-import { launch, signIn } from "./chromium.js";
-import { startSite, unobserved } from "./site.js";
+import { freePorts } from "../support/free-ports.ts";
+import { needProgram } from "../support/programs.ts";
+import { expectText, expectUsable, newPage } from "./browser.ts";
+import { launch, signIn } from "./chromium.ts";
+import { startSite, unobserved } from "./site.ts";
 
 const browser = await launch(needProgram("chromium"));
 afterAll(() => browser.close());

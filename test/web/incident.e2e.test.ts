@@ -1,11 +1,11 @@
 /** The card of an incident and the marks on charts in a real browser, with states that the test sets. */
 import { afterAll, expect, it } from "vitest";
-import type { Alert, ClusterState, Incident } from "../../src/serve/web/protocol.js";
-import { needProgram } from "../support/programs.js";
-import { expectText, expectUsable, newPage } from "./browser.js";
-import { launch, signIn } from "./chromium.js";
-import { learnerLeft } from "./learner-left.js";
-import { startSite, unobserved } from "./site.js";
+import type { Alert, ClusterState, Incident } from "../../src/serve/web/protocol.ts";
+import { needProgram } from "../support/programs.ts";
+import { expectText, expectUsable, newPage } from "./browser.ts";
+import { launch, signIn } from "./chromium.ts";
+import { learnerLeft } from "./learner-left.ts";
+import { startSite, unobserved } from "./site.ts";
 
 const browser = await launch(needProgram("chromium"));
 afterAll(() => browser.close());

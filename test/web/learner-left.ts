@@ -1,6 +1,6 @@
 /** A cluster whose leader was killed while a learner joined. The leader is back, and the learner has no vote. */
-import type { ClusterState, Diagnosis, Finding, Incident } from "../../src/serve/web/protocol.js";
-import { unobserved } from "./site.js";
+import type { ClusterState, Diagnosis, Finding, Incident } from "../../src/serve/web/protocol.ts";
+import { unobserved } from "./site.ts";
 
 const began = Date.now() - 180_000;
 

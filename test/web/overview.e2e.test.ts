@@ -1,13 +1,13 @@
 /** The first screen of a cluster in a real browser, with states that the test sets. */
 import type { Page } from "playwright-core";
 import { afterAll, expect, it } from "vitest";
-import { figuresOf } from "../../src/serve/monitor/figures.js";
-import type { ClusterState, Incident } from "../../src/serve/web/protocol.js";
-import { needProgram } from "../support/programs.js";
-import { expectText, expectUsable, newPage } from "./browser.js";
-import { launch, signIn } from "./chromium.js";
-import { startSite, unobserved } from "./site.js";
-import { mebibyte, memberOf, roomy, silentMember, threeMembers } from "./three-members.js";
+import { figuresOf } from "../../src/serve/monitor/figures.ts";
+import type { ClusterState, Incident } from "../../src/serve/web/protocol.ts";
+import { needProgram } from "../support/programs.ts";
+import { expectText, expectUsable, newPage } from "./browser.ts";
+import { launch, signIn } from "./chromium.ts";
+import { startSite, unobserved } from "./site.ts";
+import { mebibyte, memberOf, roomy, silentMember, threeMembers } from "./three-members.ts";
 
 const browser = await launch(needProgram("chromium"));
 afterAll(() => browser.close());

@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { expect, it } from "vitest";
-import { startSite } from "./site.js";
+import { startSite } from "./site.ts";
 
 it.each([
   ["gzip, deflate, br, zstd", "br"],

@@ -1,8 +1,8 @@
 /** docs/reference/web-api.md lists the routes that the server has, and the role that each needs. */
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { appOf } from "../../src/serve/web/app.js";
-import { startSite } from "./site.js";
+import { appOf } from "../../src/serve/web/app.ts";
+import { startSite } from "./site.ts";
 
 const page = readFileSync(new URL("../../docs/reference/web-api.md", import.meta.url), "utf8");
 

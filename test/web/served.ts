@@ -6,8 +6,8 @@ import * as http from "node:http";
 import * as https from "node:https";
 import { join } from "node:path";
 import { text } from "node:stream/consumers";
-import type { LocalOperator } from "../cli/quorate.js";
-import { until } from "../support/until.js";
+import type { LocalOperator } from "../cli/quorate.ts";
+import { until } from "../support/until.ts";
 
 export function startServe(
   { main, folder, env }: Pick<LocalOperator, "main" | "folder" | "env">,

@@ -3,15 +3,15 @@ import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { onTestFinished } from "vitest";
-import { actorOf } from "../../src/world/actor.js";
-import type { Monitor } from "../../src/serve/monitor/monitor.js";
-import type { Change, ClusterState } from "../../src/serve/monitor/state.js";
-import type { ConfigFile } from "../../src/serve/web/config-schema.js";
-import { resolveConfig } from "../../src/serve/web/config.js";
-import type { AuditEntry } from "../../src/serve/web/protocol.js";
-import { auditFileOf, serve } from "../../src/serve/web/serve.js";
-import { freePorts } from "../support/free-ports.js";
-import { ask, tokenIn, type Asking } from "./served.js";
+import { actorOf } from "../../src/world/actor.ts";
+import type { Monitor } from "../../src/serve/monitor/monitor.ts";
+import type { Change, ClusterState } from "../../src/serve/monitor/state.ts";
+import type { ConfigFile } from "../../src/serve/web/config-schema.ts";
+import { resolveConfig } from "../../src/serve/web/config.ts";
+import type { AuditEntry } from "../../src/serve/web/protocol.ts";
+import { auditFileOf, serve } from "../../src/serve/web/serve.ts";
+import { freePorts } from "../support/free-ports.ts";
+import { ask, tokenIn, type Asking } from "./served.ts";
 
 export function newFolder(): string {
   const folder = mkdtempSync(join(tmpdir(), "quorate-web-"));

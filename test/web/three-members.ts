@@ -1,7 +1,7 @@
 /** A healthy cluster of three, as the monitor would know it. */
-import type { MemberDisk } from "../../src/engine/observe/member-disk.js";
-import type { BackupRow, ClusterState, MemberState, Speed } from "../../src/serve/web/protocol.js";
-import { unobserved } from "./site.js";
+import type { MemberDisk } from "../../src/engine/observe/member-disk.ts";
+import type { BackupRow, ClusterState, MemberState, Speed } from "../../src/serve/web/protocol.ts";
+import { unobserved } from "./site.ts";
 
 export const mebibyte = 2 ** 20;
 

@@ -1,5 +1,5 @@
 import { afterEach, expect, it, vi } from "vitest";
-import { ticksBetween } from "../../src/serve/page/charts/ticks.js";
+import { ticksBetween } from "../../src/serve/page/charts/ticks.ts";
 
 afterEach(() => void vi.unstubAllEnvs());
 

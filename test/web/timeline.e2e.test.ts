@@ -1,10 +1,10 @@
 /** The timeline of the backups in a real browser. */
 import { afterAll, expect, it } from "vitest";
-import type { BackupMark, LocationTimeline } from "../../src/jobs/watch/timeline-types.js";
-import { needProgram } from "../support/programs.js";
-import { expectText, expectUsable, newPage } from "./browser.js";
-import { launch, signIn } from "./chromium.js";
-import { startSite, unobserved } from "./site.js";
+import type { BackupMark, LocationTimeline } from "../../src/jobs/watch/timeline-types.ts";
+import { needProgram } from "../support/programs.ts";
+import { expectText, expectUsable, newPage } from "./browser.ts";
+import { launch, signIn } from "./chromium.ts";
+import { startSite, unobserved } from "./site.ts";
 
 const browser = await launch(needProgram("chromium"));
 afterAll(() => browser.close());

@@ -1,10 +1,10 @@
 import { describe, expect, it } from "vitest";
-import { seeDoctor } from "../../src/jobs/heal/decision.js";
-import { adviceNow } from "../../src/serve/monitor/heal/incidents.js";
-import type { StoredIncident } from "../../src/jobs/heal/stored.js";
-import { troubleOf, type Trouble } from "../../src/serve/page/trouble.js";
-import type { ClusterState, Incident, IncidentEntry } from "../../src/serve/web/protocol.js";
-import { diagnosisWith, findingOf, incident, killed, learner, learnerLeft, risk } from "./learner-left.js";
+import { seeDoctor } from "../../src/jobs/heal/decision.ts";
+import { adviceNow } from "../../src/serve/monitor/heal/incidents.ts";
+import type { StoredIncident } from "../../src/jobs/heal/stored.ts";
+import { troubleOf, type Trouble } from "../../src/serve/page/trouble.ts";
+import type { ClusterState, Incident, IncidentEntry } from "../../src/serve/web/protocol.ts";
+import { diagnosisWith, findingOf, incident, killed, learner, learnerLeft, risk } from "./learner-left.ts";
 
 const cardOf = (state: Partial<ClusterState>, open: Partial<Incident> = {}): Trouble | undefined =>
   troubleOf({ ...learnerLeft, incidents: [{ ...incident, left: undefined, ...open }], ...state }, {});

@@ -1,8 +1,8 @@
 import { expect, it } from "vitest";
-import { unavailableIn, type Circumstances } from "../../src/serve/monitor/runs/unavailable.js";
-import type { ClusterState, Unavailable } from "../../src/serve/web/protocol.js";
-import { unobserved } from "./site.js";
-import { memberOf, silentMember, threeMembers } from "./three-members.js";
+import { unavailableIn, type Circumstances } from "../../src/serve/monitor/runs/unavailable.ts";
+import type { ClusterState, Unavailable } from "../../src/serve/web/protocol.ts";
+import { unobserved } from "./site.ts";
+import { memberOf, silentMember, threeMembers } from "./three-members.ts";
 
 const usual: Circumstances = {
   state: threeMembers,

@@ -1,11 +1,11 @@
 /** Single views in a real browser, with states that the test sets. */
 import { afterAll, it } from "vitest";
-import type { ClusterState, RunView } from "../../src/serve/web/protocol.js";
-import { needProgram } from "../support/programs.js";
-import { expectText, expectUsable, newPage } from "./browser.js";
-import { launch, signIn } from "./chromium.js";
-import { startSite } from "./site.js";
-import { threeMembers } from "./three-members.js";
+import type { ClusterState, RunView } from "../../src/serve/web/protocol.ts";
+import { needProgram } from "../support/programs.ts";
+import { expectText, expectUsable, newPage } from "./browser.ts";
+import { launch, signIn } from "./chromium.ts";
+import { startSite } from "./site.ts";
+import { threeMembers } from "./three-members.ts";
 
 const browser = await launch(needProgram("chromium"));
 afterAll(() => browser.close());

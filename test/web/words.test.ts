@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
-import { conditions } from "../../src/serve/monitor/notify/conditions.js";
-import { japanese } from "../../src/serve/page/japanese.js";
+import { conditions } from "../../src/serve/monitor/notify/conditions.ts";
+import { japanese } from "../../src/serve/page/japanese.ts";
 
 it("has Japanese for every kind of alert", () =>
   expect(Object.keys(conditions).filter((kind) => !(kind in japanese))).toEqual([]));

@@ -1,9 +1,9 @@
 /** Runs the workload in a separate process, which may be in another network. */
 import type { ChildProcess } from "node:child_process";
 import { createInterface } from "node:readline";
-import type { Order, ProcessOptions, Reported } from "./process.js";
-import type { Limits, Verdict } from "../../src/jobs/drill/verdict.js";
-import { workloadProgram } from "./program.js";
+import type { Order, ProcessOptions, Reported } from "./process.ts";
+import type { Limits, Verdict } from "../../src/jobs/drill/verdict.ts";
+import { workloadProgram } from "./program.ts";
 
 export interface Clients {
   /** Records the time that `act` takes as a named interval. The intervals "change" and "control" are compared. */

@@ -1,10 +1,10 @@
 /** How an ordinary client chooses endpoints and retries requests. Members are simulated in memory. */
 import { afterEach, describe, expect, it } from "vitest";
-import { EtcdError } from "../../src/adapters/etcd/cluster.js";
-import type { WorkloadClient } from "../../src/jobs/drill/clients/client.js";
-import { Endpoints } from "../../src/jobs/drill/clients/endpoints.js";
-import { persist } from "../../src/jobs/drill/clients/persist.js";
-import { until } from "../support/until.js";
+import { EtcdError } from "../../src/adapters/etcd/cluster.ts";
+import type { WorkloadClient } from "../../src/jobs/drill/clients/client.ts";
+import { Endpoints } from "../../src/jobs/drill/clients/endpoints.ts";
+import { persist } from "../../src/jobs/drill/clients/persist.ts";
+import { until } from "../support/until.ts";
 
 interface FakeMember {
   up: boolean;

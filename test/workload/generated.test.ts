@@ -1,10 +1,10 @@
 /** Checks the oracle with a model of etcd: it accepts the model's histories, and detects every mutation of them. */
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { law } from "../properties/law.js";
-import { modelHistory, randomFrom } from "./model-history.js";
-import { mutations } from "./mutations.js";
-import { judge } from "../../src/jobs/drill/oracle/judge.js";
+import { law } from "../properties/law.ts";
+import { modelHistory, randomFrom } from "./model-history.ts";
+import { mutations } from "./mutations.ts";
+import { judge } from "../../src/jobs/drill/oracle/judge.ts";
 
 const lax = { failed: Number.MAX_SAFE_INTEGER, perClient: 0 };
 const seeds = fc.integer({ min: 0, max: 2 ** 31 });

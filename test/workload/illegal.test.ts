@@ -1,8 +1,8 @@
 /** Illegal histories that the oracle can detect only by replaying the state. */
 import { expect, it } from "vitest";
-import type { History, Read, Write } from "../../src/jobs/drill/history.js";
-import { judge } from "../../src/jobs/drill/oracle/judge.js";
-import type { FindingKind } from "../../src/jobs/drill/verdict.js";
+import type { History, Read, Write } from "../../src/jobs/drill/history.ts";
+import { judge } from "../../src/jobs/drill/oracle/judge.ts";
+import type { FindingKind } from "../../src/jobs/drill/verdict.ts";
 
 const lax = { failed: 10, perClient: 0 };
 const found = (history: History): FindingKind[] => judge(history, lax).findings.map(({ kind }) => kind);

@@ -1,7 +1,7 @@
 /** Ordinary clients of a lab's cluster, inside the lab's network. */
-import type { ProcessOptions } from "./process.js";
-import { said, type Operator } from "../lab/operator.js";
-import { clientOptions, startClients, type Clients } from "./child.js";
+import type { ProcessOptions } from "./process.ts";
+import { said, type Operator } from "../lab/operator.ts";
+import { clientOptions, startClients, type Clients } from "./child.ts";
 
 /**
  * Starts clients with the output of `quorate export etcdctl`. They refresh their endpoints from the member list.

@@ -2,7 +2,7 @@
  * A model of etcd that produces legal histories: random clients, failures, late writes, and revisions by other users of
  * the store.
  */
-import type { History, Read, Stored, WatchEvent, Write } from "../../src/jobs/drill/history.js";
+import type { History, Read, Stored, WatchEvent, Write } from "../../src/jobs/drill/history.ts";
 
 /** Mulberry32: the same seed gives the same history. @returns numbers from 0 up to 1 */
 export function randomFrom(seed: number): () => number {

@@ -1,6 +1,6 @@
 /** Mutations that make a legal history illegal. They return undefined when the history has no suitable operation. */
-import type { History, Read, WatchRecord, Write } from "../../src/jobs/drill/history.js";
-import type { FindingKind } from "../../src/jobs/drill/verdict.js";
+import type { History, Read, WatchRecord, Write } from "../../src/jobs/drill/history.ts";
+import type { FindingKind } from "../../src/jobs/drill/verdict.ts";
 
 type Pick = <T>(list: readonly T[]) => T | undefined;
 

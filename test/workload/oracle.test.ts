@@ -1,9 +1,9 @@
 /** Negative controls: the oracle must detect each kind of error. */
 import { describe, expect, it } from "vitest";
-import type { History } from "../../src/jobs/drill/history.js";
-import { judge } from "../../src/jobs/drill/oracle/judge.js";
-import type { FindingKind, Verdict } from "../../src/jobs/drill/verdict.js";
-import { soundHistory, spoil, step } from "./sample-history.js";
+import type { History } from "../../src/jobs/drill/history.ts";
+import { judge } from "../../src/jobs/drill/oracle/judge.ts";
+import type { FindingKind, Verdict } from "../../src/jobs/drill/verdict.ts";
+import { soundHistory, spoil, step } from "./sample-history.ts";
 
 const kinds = (verdict: Verdict): FindingKind[] => verdict.findings.map(({ kind }) => kind).sort();
 

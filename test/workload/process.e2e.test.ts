@@ -4,10 +4,10 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { afterEach, describe, expect, it } from "vitest";
-import type { History } from "../../src/jobs/drill/history.js";
-import { judge } from "../../src/jobs/drill/oracle/judge.js";
-import { realEtcd, type RealEtcd } from "../support/real-etcd.js";
-import { clientOptions, startClients, type Clients } from "./child.js";
+import type { History } from "../../src/jobs/drill/history.ts";
+import { judge } from "../../src/jobs/drill/oracle/judge.ts";
+import { realEtcd, type RealEtcd } from "../support/real-etcd.ts";
+import { clientOptions, startClients, type Clients } from "./child.ts";
 
 let etcd: RealEtcd | undefined;
 let clients: Clients | undefined;

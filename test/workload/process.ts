@@ -7,9 +7,9 @@
 import { readFileSync, realpathSync, writeFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { createInterface } from "node:readline";
-import { judge } from "../../src/jobs/drill/oracle/judge.js";
-import type { Limits, Verdict } from "../../src/jobs/drill/verdict.js";
-import { startWorkload, type WorkloadOptions } from "./clients/workload.js";
+import { judge } from "../../src/jobs/drill/oracle/judge.ts";
+import type { Limits, Verdict } from "../../src/jobs/drill/verdict.ts";
+import { startWorkload, type WorkloadOptions } from "./clients/workload.ts";
 
 export interface ProcessOptions extends Omit<WorkloadOptions, "endpoints" | "tls" | "user"> {
   readonly endpoints: readonly string[];

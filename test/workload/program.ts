@@ -4,7 +4,7 @@ import { existsSync, mkdirSync, renameSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { rolldown } from "rolldown";
-import { project } from "../lab/folders.js";
+import { project } from "../lab/folders.ts";
 
 const entry = fileURLToPath(new URL("./process.ts", import.meta.url));
 let program: Promise<string> | undefined;

@@ -1,5 +1,5 @@
 /** A correct history, and a function that introduces errors into it. */
-import type { History, Read, Stored, WatchRecord, Write } from "../../src/jobs/drill/history.js";
+import type { History, Read, Stored, WatchRecord, Write } from "../../src/jobs/drill/history.ts";
 
 type Loose<T> = T extends readonly (infer U)[] ? U[] : T;
 type Mutable<T> = { -readonly [K in keyof T]: Loose<T[K]> };

@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
-import type { History } from "../../src/jobs/drill/history.js";
-import { judge } from "../../src/jobs/drill/oracle/judge.js";
-import { verdictLine } from "./verdict-line.js";
-import { soundHistory, step } from "./sample-history.js";
+import type { History } from "../../src/jobs/drill/history.ts";
+import { judge } from "../../src/jobs/drill/oracle/judge.ts";
+import { verdictLine } from "./verdict-line.ts";
+import { soundHistory, step } from "./sample-history.ts";
 
 const shifted = <T extends { readonly invoked: number; readonly returned: number }>(entry: T, by: number): T => ({
   ...entry,

@@ -1,5 +1,5 @@
 /** A verdict in one line. Pure. */
-import type { Verdict } from "../../src/jobs/drill/verdict.js";
+import type { Verdict } from "../../src/jobs/drill/verdict.ts";
 
 /** `failed 0, lost 0, longest stall 41 ms (control 38 ms), 12 345 writes`, after the findings, if any. */
 export function verdictLine({ outcome, findings, failed, lost, stall, comparison, writes }: Verdict): string {

@@ -1,13 +1,13 @@
 /** The workload on real clusters, during failures and restarts of members. */
 import { afterEach, describe, expect, it } from "vitest";
-import { openClient } from "../etcd-client/client.js";
-import { startWorkload, type Workload } from "./clients/workload.js";
-import type { Verdict } from "../../src/jobs/drill/verdict.js";
-import { verdictLine } from "./verdict-line.js";
-import { realEtcd, type RealEtcd } from "../support/real-etcd.js";
-import type { RealMember } from "../support/real-member.js";
-import { until } from "../support/until.js";
-import { onVersion } from "../support/matrix.js";
+import { openClient } from "../etcd-client/client.ts";
+import { startWorkload, type Workload } from "./clients/workload.ts";
+import type { Verdict } from "../../src/jobs/drill/verdict.ts";
+import { verdictLine } from "./verdict-line.ts";
+import { realEtcd, type RealEtcd } from "../support/real-etcd.ts";
+import type { RealMember } from "../support/real-member.ts";
+import { until } from "../support/until.ts";
+import { onVersion } from "../support/matrix.ts";
 
 const sleep = (milliseconds: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, milliseconds));
 

@@ -3,9 +3,9 @@
  * uses gRPC, the tests use a fake, and both pass the same contract suite. Only a call whose token etcd has refused is
  * sent again, after a new login.
  */
-import type { Grant } from "../../cluster-file/grant.js";
-import type { ListedMember } from "../../cluster-file/spec.js";
-import type { KeyClient, KeyReading } from "./keys/api.js";
+import type { Grant } from "../../cluster-file/grant.ts";
+import type { ListedMember } from "../../cluster-file/spec.ts";
+import type { KeyClient, KeyReading } from "./keys/api.ts";
 
 export interface Cluster {
   /** The client API of the member that serves this URL. Connects on first use. */
@@ -307,7 +307,7 @@ export async function completeStatus(member: Member, status: MemberStatus, deadl
 /** Whether this revision deletes a key and writes it again. A compaction at it destroys that key's value. */
 export async function isRewriteAt(member: Member, revision: bigint, deadline: number): Promise<boolean> {
   if (member.rewritesKeysAt !== undefined) return member.rewritesKeysAt(revision, deadline);
-  const { rewritesKeysAt } = await import("./keys/rewrites.js");
+  const { rewritesKeysAt } = await import("./keys/rewrites.ts");
   return rewritesKeysAt(await member.keys(), revision, deadline);
 }
 

@@ -1,6 +1,6 @@
 /** The arguments of a member's process, which Go's expvar publishes at its client port. */
-import { within } from "../../base/time/within.js";
-import { httpGet, type GetOptions } from "./transport/http-get.js";
+import { within } from "../../base/time/within.ts";
+import { httpGet, type GetOptions } from "./transport/http-get.ts";
 
 /** Most of the answer is statistics of memory. */
 const longest = 200_000;

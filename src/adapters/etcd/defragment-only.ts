@@ -1,6 +1,6 @@
 /** etcd defragments whichever member gets the request, and its answer does not say which one that was. */
-import { EtcdError, type Member } from "./cluster.js";
-import type { Connection } from "./transport/connection.js";
+import { EtcdError, type Member } from "./cluster.ts";
+import type { Connection } from "./transport/connection.ts";
 
 /** A balancer that chooses a member for each request shows itself within so many. */
 const checks = 12;

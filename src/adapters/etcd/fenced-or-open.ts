@@ -1,5 +1,5 @@
-import type { Cluster } from "./cluster.js";
-import { either } from "./with-or-without-tls.js";
+import type { Cluster } from "./cluster.ts";
+import { either } from "./with-or-without-tls.ts";
 
 /** For a cluster whose members may be fenced: calls each member where it serves. */
 export const fencedOrOpen = (open: Cluster, fenced: Cluster): Cluster => ({

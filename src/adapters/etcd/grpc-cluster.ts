@@ -1,18 +1,18 @@
 /** Implements Cluster over gRPC, with one connection per member. */
-import type { UserLogin } from "../../cluster-file/login.js";
-import { EtcdError, type Cluster, type Member, type MemberStatus } from "./cluster.js";
-import { defragmentOnly } from "./defragment-only.js";
-import { refusalIn } from "./keys/error-names.js";
-import { memberAuth } from "./member-auth.js";
-import { memberChanges } from "./member-changes.js";
-import { memberState } from "./member-state.js";
-import { metricsIn, readMetricsText } from "./metrics.js";
-import { linksIn } from "./peer-links.js";
-import { openPeerProbe, type ProbeOptions } from "./peer-probe.js";
-import { Caller, type UserCredentials } from "./transport/caller.js";
-import { Connection, type ConnectionOptions } from "./transport/connection.js";
-import { withLoadedIdentity } from "./transport/identity-time.js";
-import { KeptConnections } from "./transport/kept-connections.js";
+import type { UserLogin } from "../../cluster-file/login.ts";
+import { EtcdError, type Cluster, type Member, type MemberStatus } from "./cluster.ts";
+import { defragmentOnly } from "./defragment-only.ts";
+import { refusalIn } from "./keys/error-names.ts";
+import { memberAuth } from "./member-auth.ts";
+import { memberChanges } from "./member-changes.ts";
+import { memberState } from "./member-state.ts";
+import { metricsIn, readMetricsText } from "./metrics.ts";
+import { linksIn } from "./peer-links.ts";
+import { openPeerProbe, type ProbeOptions } from "./peer-probe.ts";
+import { Caller, type UserCredentials } from "./transport/caller.ts";
+import { Connection, type ConnectionOptions } from "./transport/connection.ts";
+import { withLoadedIdentity } from "./transport/identity-time.ts";
+import { KeptConnections } from "./transport/kept-connections.ts";
 
 export interface ClusterOptions extends Pick<ConnectionOptions, "tls" | "through" | "timeouts" | "mayBeBalanced"> {
   /** Logs in with this password. Absent: etcd takes the user from the client certificate. */
@@ -71,7 +71,7 @@ export function openCluster(options: ClusterOptions): Cluster {
       return text === undefined ? undefined : linksIn(text);
     },
     async listenerAt(clientUrl, deadline) {
-      const { probeListener } = await import("./listener-probe.js");
+      const { probeListener } = await import("./listener-probe.ts");
       return probeListener(clientUrl, await withLoadedIdentity(clientUrl, options), deadline).catch(() => undefined);
     },
     async close() {
@@ -84,12 +84,12 @@ export function openCluster(options: ClusterOptions): Cluster {
 function memberOf(caller: Caller, options: ClusterOptions): Member {
   const { url } = caller.connection.address;
   const loaded = (): Promise<ClusterOptions> => withLoadedIdentity(url, options);
-  const keys: Member["keys"] = async () => (await import("./keys/client.js")).keyClient(caller);
+  const keys: Member["keys"] = async () => (await import("./keys/client.ts")).keyClient(caller);
   const state = memberState(caller);
   async function statusAfter(error: unknown, deadline: number): Promise<MemberStatus> {
     const isDenied = error instanceof EtcdError && refusalIn(error.message) !== undefined;
     if (!isDenied || (await options.isBorrowed?.()) !== true) throw error;
-    const { readPublicStatus } = await import("./public-status.js");
+    const { readPublicStatus } = await import("./public-status.ts");
     const status = await readPublicStatus(url, member, await loaded(), deadline);
     if (status === undefined) throw error;
     return status;
@@ -105,12 +105,12 @@ function memberOf(caller: Caller, options: ClusterOptions): Member {
       return text === undefined ? undefined : metricsIn(text);
     },
     httpAnswer: async (api, deadline) =>
-      (await import("./http-answer.js")).httpAnswer(url, api, await loaded(), deadline),
-    commandLine: async (deadline) => (await import("./command-line.js")).readCommandLine(url, await loaded(), deadline),
+      (await import("./http-answer.ts")).httpAnswer(url, api, await loaded(), deadline),
+    commandLine: async (deadline) => (await import("./command-line.ts")).readCommandLine(url, await loaded(), deadline),
     auth: memberAuth(caller),
     keys,
-    readKeys: async (reading) => (await import("./keys/read-keys.js")).readKeys((await keys()).kv, reading),
-    v2Keys: async (deadline) => (await import("./v2/read-keys.js")).readV2Keys(url, await loaded(), deadline),
+    readKeys: async (reading) => (await import("./keys/read-keys.ts")).readKeys((await keys()).kv, reading),
+    v2Keys: async (deadline) => (await import("./v2/read-keys.ts")).readV2Keys(url, await loaded(), deadline),
   };
   return member;
 }

@@ -1,7 +1,7 @@
 /** Tries the two APIs that etcd serves over plain HTTP. Both reads are local, and their content is not kept. */
-import { within } from "../../base/time/within.js";
-import type { HttpAnswer } from "./cluster.js";
-import { httpGet, HttpStatusError, type GetOptions } from "./transport/http-get.js";
+import { within } from "../../base/time/within.ts";
+import type { HttpAnswer } from "./cluster.ts";
+import { httpGet, HttpStatusError, type GetOptions } from "./transport/http-get.ts";
 
 const requests = {
   v2: { path: "/v2/keys", body: undefined },

@@ -1,10 +1,10 @@
 /** Finds out what listens at a port that does not answer as etcd's client API. It sends no password and no token. */
-import { within } from "../../base/time/within.js";
-import { EtcdError, type Listener } from "./cluster.js";
-import { parseAddress } from "./transport/address.js";
-import type { ConnectionOptions } from "./transport/connection.js";
-import { dial, readyEvent } from "./transport/dial.js";
-import { httpGet, HttpStatusError } from "./transport/http-get.js";
+import { within } from "../../base/time/within.ts";
+import { EtcdError, type Listener } from "./cluster.ts";
+import { parseAddress } from "./transport/address.ts";
+import type { ConnectionOptions } from "./transport/connection.ts";
+import { dial, readyEvent } from "./transport/dial.ts";
+import { httpGet, HttpStatusError } from "./transport/http-get.ts";
 
 type Options = Pick<ConnectionOptions, "tls" | "through">;
 

@@ -1,10 +1,10 @@
 /** Users and roles at one member. */
-import type { Grant } from "../../cluster-file/grant.js";
-import { EtcdError, type AuthChange, type MemberAuth } from "./cluster.js";
-import type { Permission } from "./proto/auth.js";
-import { AuthDefinition } from "./proto/rpc.js";
-import { serviceOf, type Caller } from "./transport/caller.js";
-import { grpcStatus } from "./transport/status.js";
+import type { Grant } from "../../cluster-file/grant.ts";
+import { EtcdError, type AuthChange, type MemberAuth } from "./cluster.ts";
+import type { Permission } from "./proto/auth.ts";
+import { AuthDefinition } from "./proto/rpc.ts";
+import { serviceOf, type Caller } from "./transport/caller.ts";
+import { grpcStatus } from "./transport/status.ts";
 
 const { methods } = AuthDefinition;
 /** In the order of etcd's Permission.Type. */

@@ -1,5 +1,5 @@
 /** Calls that change a cluster or do work on one member. */
-import { EtcdError, type Alarm, type Member } from "./cluster.js";
+import { EtcdError, type Alarm, type Member } from "./cluster.ts";
 import {
   AlarmRequest_AlarmAction,
   AlarmType,
@@ -9,12 +9,12 @@ import {
   MaintenanceDefinition,
   SnapshotRequest,
   type SnapshotResponse,
-} from "./proto/rpc.js";
-import { checkDigest } from "./snapshot-check.js";
-import { byteStream } from "./transport/byte-stream.js";
-import type { CallOptions } from "./transport/call.js";
-import { serviceOf, type Caller } from "./transport/caller.js";
-import { methodOf } from "./transport/method.js";
+} from "./proto/rpc.ts";
+import { checkDigest } from "./snapshot-check.ts";
+import { byteStream } from "./transport/byte-stream.ts";
+import type { CallOptions } from "./transport/call.ts";
+import { serviceOf, type Caller } from "./transport/caller.ts";
+import { methodOf } from "./transport/method.ts";
 
 type Changes =
   | ("addLearner" | "promoteMember" | "removeMember" | "updateMember" | "moveLeader" | "downgrade" | "disarm")
@@ -80,7 +80,7 @@ export function memberChanges(caller: Caller): Pick<Member, Changes> {
       await maintenance(alarm, { action, memberID: idOf(memberId), alarm: AlarmType[kind] }, deadline);
     },
     snapshot: snapshotOf,
-    storedMembers: async (signal) => (await import("./database/stored-members.js")).storedMembersIn(snapshotOf(signal)),
+    storedMembers: async (signal) => (await import("./database/stored-members.ts")).storedMembersIn(snapshotOf(signal)),
   };
 }
 

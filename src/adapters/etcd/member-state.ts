@@ -1,7 +1,7 @@
 /** Calls that read the state of a member and of its cluster. */
-import { milliseconds as now } from "../../base/time/monotonic.js";
-import { EtcdError, failureCodes, type Alarm, type Member, type MemberStatus } from "./cluster.js";
-import { hexOf } from "./identity.js";
+import { milliseconds as now } from "../../base/time/monotonic.ts";
+import { EtcdError, failureCodes, type Alarm, type Member, type MemberStatus } from "./cluster.ts";
+import { hexOf } from "./identity.ts";
 import {
   AlarmType,
   ClusterDefinition,
@@ -11,12 +11,12 @@ import {
   StatusRequest,
   type AlarmResponse,
   type StatusResponse,
-} from "./proto/rpc.js";
-import { serviceOf, type Caller, type LoginRules, type Send } from "./transport/caller.js";
-import { coded } from "./transport/failure.js";
-import { methodOf } from "./transport/method.js";
-import { unary } from "./transport/request.js";
-import { grpcStatus } from "./transport/status.js";
+} from "./proto/rpc.ts";
+import { serviceOf, type Caller, type LoginRules, type Send } from "./transport/caller.ts";
+import { coded } from "./transport/failure.ts";
+import { methodOf } from "./transport/method.ts";
+import { unary } from "./transport/request.ts";
+import { grpcStatus } from "./transport/status.ts";
 
 type State = Pick<Member, "connect" | "proveQuorum" | "status" | "alarms" | "memberList">;
 

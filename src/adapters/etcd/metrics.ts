@@ -1,7 +1,7 @@
 /** Reads a member's metrics, which its client port serves without a login by password. */
-import { within } from "../../base/time/within.js";
-import type { MemberMetrics } from "./cluster.js";
-import { httpGet, type GetOptions } from "./transport/http-get.js";
+import { within } from "../../base/time/within.ts";
+import type { MemberMetrics } from "./cluster.ts";
+import { httpGet, type GetOptions } from "./transport/http-get.ts";
 
 /** @returns Prometheus' text format; undefined when it cannot be read within `deadline` milliseconds. Never throws. */
 export function readMetricsText(

@@ -1,5 +1,5 @@
 /** Reads a member's peer connections from its metrics, which its client port serves to any client certificate. */
-import type { PeerLink } from "./cluster.js";
+import type { PeerLink } from "./cluster.ts";
 
 /**
  * Reads the gauge etcd_network_active_peers and the counter etcd_network_disconnected_peers_total

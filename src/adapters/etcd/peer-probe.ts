@@ -1,13 +1,13 @@
 /** Checks whether a member's peer listener serves. Cheap enough for every few milliseconds while a cluster forms. */
-import { within } from "../../base/time/within.js";
-import { EtcdError, type Cluster, type Through } from "./cluster.js";
-import { parseAddress } from "./transport/address.js";
-import type { ConnectionOptions } from "./transport/connection.js";
-import type { TlsMaterial } from "./transport/dial.js";
-import { httpGet } from "./transport/http-get.js";
-import { withLoadedIdentity } from "./transport/identity-time.js";
-import { isRefusalOfCertificate } from "../../base/tls/alerts.js";
-import { parseCertificate } from "../../base/tls/parse.js";
+import { within } from "../../base/time/within.ts";
+import { EtcdError, type Cluster, type Through } from "./cluster.ts";
+import { parseAddress } from "./transport/address.ts";
+import type { ConnectionOptions } from "./transport/connection.ts";
+import type { TlsMaterial } from "./transport/dial.ts";
+import { httpGet } from "./transport/http-get.ts";
+import { withLoadedIdentity } from "./transport/identity-time.ts";
+import { isRefusalOfCertificate } from "../../base/tls/alerts.ts";
+import { parseCertificate } from "../../base/tls/parse.ts";
 
 export type PeerProbe = Pick<Cluster, "peerServes" | "peerTlsError">;
 

@@ -3,10 +3,10 @@
  * same values are in the member list's header, in the metrics and in `/debug/vars`, which any certificate may read.
  */
 import * as z from "zod/mini";
-import { jsonIn } from "../../base/files/json.js";
-import { within } from "../../base/time/within.js";
-import type { Member, MemberMetrics, MemberStatus } from "./cluster.js";
-import { httpGet, type GetOptions } from "./transport/http-get.js";
+import { jsonIn } from "../../base/files/json.ts";
+import { within } from "../../base/time/within.ts";
+import type { Member, MemberMetrics, MemberStatus } from "./cluster.ts";
+import { httpGet, type GetOptions } from "./transport/http-get.ts";
 
 const variablesShape = z.object({
   "raft.status": z.object({ id: z.string(), lead: z.string(), term: z.int(), commit: z.int(), applied: z.int() }),

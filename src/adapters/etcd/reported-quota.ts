@@ -1,5 +1,5 @@
 /** Before 3.6, a status lacks the quota. It is then taken from the member's metrics. */
-import { completeStatus, type Cluster, type Member } from "./cluster.js";
+import { completeStatus, type Cluster, type Member } from "./cluster.ts";
 
 /** Milliseconds for which a quota is not read again: a wait asks for the status many times per second. */
 const keptForMs = 30_000;

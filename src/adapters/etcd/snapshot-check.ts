@@ -1,7 +1,7 @@
 /** A snapshot ends with the SHA-256 of its other bytes (v3rpc/maintenance.go). */
 import { createHash } from "node:crypto";
-import { EtcdError } from "./cluster.js";
-import { grpcStatus } from "./transport/status.js";
+import { EtcdError } from "./cluster.ts";
+import { grpcStatus } from "./transport/status.ts";
 
 const digestBytes = 32;
 

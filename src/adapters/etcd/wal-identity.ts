@@ -3,8 +3,8 @@
  * every WAL segment, so the first 512 bytes are enough and no process has to be started. Source: server/storage/wal
  * (decoder.go, wal.go), walpb/record.proto, etcdserverpb.Metadata.
  */
-import { bytesAt, fieldsOf } from "./wal/fields.js";
-import { frameSizes, recordType } from "./wal/frames.js";
+import { bytesAt, fieldsOf } from "./wal/fields.ts";
+import { frameSizes, recordType } from "./wal/frames.ts";
 
 export interface WalIdentity {
   /** Lower-case hex without leading zeros. */

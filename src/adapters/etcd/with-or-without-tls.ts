@@ -1,5 +1,5 @@
 /** For a cluster that is changing from plaintext to TLS: calls each member in the way that it serves. */
-import type { Cluster, Member } from "./cluster.js";
+import type { Cluster, Member } from "./cluster.ts";
 
 /**
  * @param plain the https:// URL of each listener that quorate's records still show as plaintext, and its http:// URL.

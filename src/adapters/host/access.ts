@@ -4,7 +4,7 @@
  * It follows the asynchronous calls of its work, so no search or repair can forget to pass it on.
  */
 import { AsyncLocalStorage } from "node:async_hooks";
-import { QuorateError } from "../../base/errors/errors.js";
+import { QuorateError } from "../../base/errors/errors.ts";
 
 export interface Closable {
   close(): Promise<void> | void;

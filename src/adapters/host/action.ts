@@ -1,10 +1,10 @@
-import type { CertificateAction } from "./certificates/actions.js";
-import type { ExamineAction } from "./examine/examination.js";
-import type { FaultAction } from "./faults/actions.js";
-import type { KubeadmAction } from "./kubeadm/actions.js";
-import type { LockHolder, OwnedPath, Owner } from "./host.js";
-import type { ClientAction } from "./clients/actions.js";
-import type { WorkCopyAction } from "./work-copy/actions.js";
+import type { CertificateAction } from "./certificates/actions.ts";
+import type { ExamineAction } from "./examine/examination.ts";
+import type { FaultAction } from "./faults/actions.ts";
+import type { KubeadmAction } from "./kubeadm/actions.ts";
+import type { LockHolder, OwnedPath, Owner } from "./host.ts";
+import type { ClientAction } from "./clients/actions.ts";
+import type { WorkCopyAction } from "./work-copy/actions.ts";
 
 /** The way from a host to a port. What the host has no program to find out is undefined. */
 export interface Route {

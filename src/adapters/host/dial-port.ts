@@ -1,8 +1,8 @@
 /** A TCP connection from this machine, with the results of scripts/probe-routes.sh, whose tools it may lack. */
 import { once } from "node:events";
 import { connect } from "node:net";
-import { within } from "../../base/time/within.js";
-import type { Route } from "./action.js";
+import { within } from "../../base/time/within.ts";
+import type { Route } from "./action.ts";
 
 const connectSeconds = 4;
 

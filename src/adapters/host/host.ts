@@ -5,24 +5,24 @@
  * each other. A shell keeps that order by itself, and a container's host adds it for the starts and stops of its
  * runtime.
  */
-import type { QuorateError } from "../../base/errors/errors.js";
-import type { MachinePlace } from "../../cluster-file/place.js";
-import type { ServiceSpec } from "../../cluster-file/spec.js";
-import type { DataDirectory, Firewall, HostAction, RecordContent, Route } from "./action.js";
-import type { BesideData, DataAge, StopEffect } from "./in-place.js";
-import type { NodeFact } from "./node.js";
-import type { DataUser, EtcdStart, OwnStart, ProcessFact, UnitFact } from "./process-facts.js";
+import type { QuorateError } from "../../base/errors/errors.ts";
+import type { MachinePlace } from "../../cluster-file/place.ts";
+import type { ServiceSpec } from "../../cluster-file/spec.ts";
+import type { DataDirectory, Firewall, HostAction, RecordContent, Route } from "./action.ts";
+import type { BesideData, DataAge, StopEffect } from "./in-place.ts";
+import type { NodeFact } from "./node.ts";
+import type { DataUser, EtcdStart, OwnStart, ProcessFact, UnitFact } from "./process-facts.ts";
 
-export type { PemFile } from "./certificates/actions.js";
-export type { FoundFile, NodePrograms } from "./kubeadm/actions.js";
+export type { PemFile } from "./certificates/actions.ts";
+export type { FoundFile, NodePrograms } from "./kubeadm/actions.ts";
 export type { DataDirectory, Firewall, HostAction, RecordContent, Route };
-export type * from "./places/container/container.js";
-export type * from "./clients/actions.js";
-export type * from "./examine/examination.js";
-export type * from "./faults/actions.js";
-export type * from "./in-place.js";
-export type * from "./node.js";
-export type * from "./process-facts.js";
+export type * from "./places/container/container.ts";
+export type * from "./clients/actions.ts";
+export type * from "./examine/examination.ts";
+export type * from "./faults/actions.ts";
+export type * from "./in-place.ts";
+export type * from "./node.ts";
+export type * from "./process-facts.ts";
 
 export interface Host {
   readonly name: string;

@@ -1,12 +1,12 @@
 /** This machine as a host. The shell has the same loop and frames as on a remote host, without ssh. */
 import { spawn } from "node:child_process";
 import { randomBytes } from "node:crypto";
-import { QuorateError } from "../../base/errors/errors.js";
-import { lostShell } from "./commands/command-failure.js";
-import type { Host } from "./host.js";
-import { ShellHost, type ShellHostOptions } from "./shell-host.js";
-import { shellProgram } from "./shell-loop.js";
-import { Shell, type Ending } from "./shell.js";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { lostShell } from "./commands/command-failure.ts";
+import type { Host } from "./host.ts";
+import { ShellHost, type ShellHostOptions } from "./shell-host.ts";
+import { shellProgram } from "./shell-loop.ts";
+import { Shell, type Ending } from "./shell.ts";
 
 /** @param name the member's name, which stands for the host in messages */
 export function openLocalHost(name: string, options: ShellHostOptions): Host {

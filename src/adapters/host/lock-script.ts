@@ -1,7 +1,7 @@
 /** The cluster's lock on a host. scripts/lock.sh describes how it works. */
-import { quote, quotePath } from "./quote.js";
-import type { LockHolder } from "./host.js";
-import { shellScript } from "./shell-script.js";
+import { quote, quotePath } from "./quote.ts";
+import type { LockHolder } from "./host.ts";
+import { shellScript } from "./shell-script.ts";
 
 /** The part of the observe script that prints the holder as JSON in the section "lock". */
 export const lockSight = (state: string): string[] => [shellScript("host/scripts/observe-lock.sh", [quotePath(state)])];

@@ -1,7 +1,7 @@
 /** With `log_input`, sudo records everything that quorate sends to a host. No secret is sent there unless accepted. */
-import { QuorateError } from "../../base/errors/errors.js";
-import { acceptingLoggedInput } from "../../base/errors/logged-input.js";
-import type { HostAction } from "./action.js";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { acceptingLoggedInput } from "../../base/errors/logged-input.ts";
+import type { HostAction } from "./action.ts";
 
 /** Whether the action carries a private key, a secret variable or etcd's data. */
 export function sendsSecret(action: HostAction): boolean {

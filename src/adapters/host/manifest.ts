@@ -2,7 +2,7 @@
  * The `manifest` of a release folder: one line `SHA256 SIZE MTIME NAME` per binary, written on the host after the
  * binaries were verified. While sizes and times match it, the binaries are not hashed again.
  */
-import { sha256Of } from "../../base/files/digest.js";
+import { sha256Of } from "../../base/files/digest.ts";
 
 export interface ManifestEntry {
   readonly sha256: string;

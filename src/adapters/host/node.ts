@@ -1,5 +1,5 @@
 /** What a Kubernetes node has around its member. Types only. */
-import type { DataAge } from "./in-place.js";
+import type { DataAge } from "./in-place.ts";
 
 /** placed: in kubelet's folder. stopped: in the folder beside it, where quorate has put it. */
 export type ManifestPlace = "placed" | "stopped" | "absent";

@@ -1,8 +1,8 @@
 /** A large payload as the blocks that scripts/lib/read-payload.sh reads. Each is compressed only where that pays. */
 import { createHash } from "node:crypto";
-import { gzipIfSmaller } from "../../base/files/gzip-block.js";
-import type { LinkGauge } from "./link.js";
-import { chunksOf, piecesOf, type Payload, type Piece } from "./payload.js";
+import { gzipIfSmaller } from "../../base/files/gzip-block.ts";
+import type { LinkGauge } from "./link.ts";
+import { chunksOf, piecesOf, type Payload, type Piece } from "./payload.ts";
 
 /** The host starts up to three processes for each block. */
 const blockBytes = 2 << 20;

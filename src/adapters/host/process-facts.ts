@@ -1,5 +1,5 @@
 /** What a host tells of the processes of a program, and of their systemd units. */
-import type { Secret } from "../../base/errors/secret.js";
+import type { Secret } from "../../base/errors/secret.ts";
 
 /** A running process, whatever started it. */
 export interface ProcessFact {

@@ -3,9 +3,9 @@
  * passes through this file.
  */
 import { posix } from "node:path";
-import { systemFolders } from "../../cluster-file/spec.js";
-import { shellWord } from "../../base/errors/advice.js";
-import { QuorateError } from "../../base/errors/errors.js";
+import { systemFolders } from "../../cluster-file/spec.ts";
+import { shellWord } from "../../base/errors/advice.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
 
 /** Quote a text as one word of POSIX sh. @throws QuorateError E_HOST_VALUE for a NUL, which no word can contain */
 export function quote(text: string): string {

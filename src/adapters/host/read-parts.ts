@@ -1,5 +1,5 @@
 /** Learns something of a large file on a host without fetching it. */
-import type { Host, HostAction } from "./host.js";
+import type { Host, HostAction } from "./host.ts";
 
 /** One round trip. Each part has less than 8 MiB, and ends where the file does. @throws QuorateError E_HOST_* */
 export async function partsOf(

@@ -1,9 +1,9 @@
 /** The command that puts a large file of the operator's machine into a folder of staged data. */
 import { posix } from "node:path";
-import type { HostAction } from "./action.js";
-import type { Command } from "./commands/command.js";
-import { quote, quoteOptionalPath, quoteOwnership, quoteOwnPath, quotePath } from "./quote.js";
-import { shellScript } from "./shell-script.js";
+import type { HostAction } from "./action.ts";
+import type { Command } from "./commands/command.ts";
+import { quote, quoteOptionalPath, quoteOwnership, quoteOwnPath, quotePath } from "./quote.ts";
+import { shellScript } from "./shell-script.ts";
 
 /** @param here the host is this machine, so nothing is sent */
 export function receiveFile(action: Extract<HostAction, { do: "receive-file" }>, here: boolean): Command {

@@ -1,6 +1,6 @@
-import { quote } from "./quote.js";
-import { scriptText, shellScript } from "./shell-script.js";
-import type { ScriptCall } from "./places/controls.js";
+import { quote } from "./quote.ts";
+import { scriptText, shellScript } from "./shell-script.ts";
+import type { ScriptCall } from "./places/controls.ts";
 
 /** The text to send for a script that pure code has named. */
 export function textOfCall({ file, args }: ScriptCall): string {

@@ -1,7 +1,7 @@
 /** The one place that reads `.sh` files. The build copies them from src/adapters to dist/shell. */
 import { sep } from "node:path";
 import { fileURLToPath } from "node:url";
-import { isExecutable, packageFile, packagePathsIn, packageText } from "../../base/files/package-file.js";
+import { isExecutable, packageFile, packagePathsIn, packageText } from "../../base/files/package-file.ts";
 
 let files: ReadonlyMap<string, string> | undefined;
 

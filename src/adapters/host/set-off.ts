@@ -1,8 +1,8 @@
 /** Which effects of its place a disturbance of a member sets off, and what quorate does about each. Pure. */
-import { adviceWord, again, byHand, joined, namesText, repeating } from "../../base/errors/advice.js";
-import { generally } from "../../base/errors/instructions.js";
-import type { Instructions } from "../../base/errors/remedy.js";
-import type { Disturbance, StopEffect } from "./in-place.js";
+import { adviceWord, again, byHand, joined, namesText, repeating } from "../../base/errors/advice.ts";
+import { generally } from "../../base/errors/instructions.ts";
+import type { Instructions } from "../../base/errors/remedy.ts";
+import type { Disturbance, StopEffect } from "./in-place.ts";
 
 export interface Consequence extends Partial<Instructions> {
   /** "ask" is a warning that a person must have seen, so neither healing nor a schedule goes on. */

@@ -1,17 +1,17 @@
 /** A Host over one shell, local or remote. Connects on first use and again after a lost connection. */
 import { randomBytes } from "node:crypto";
-import { QuorateError, type ErrorCode } from "../../base/errors/errors.js";
-import { failureOf } from "./commands/command-failure.js";
-import { commandsFor } from "./commands/commands.js";
-import type { Command } from "./commands/command.js";
-import type { SupervisedMember } from "./commands/supervisor-commands.js";
-import type { Host, HostAction, HostObservation, HostQuestion, LockHolder, Reachable } from "./host.js";
-import { lockScript, unlockScript } from "./lock-script.js";
-import { loggedInputRefusal, sendsSecret } from "./logged-input.js";
-import { observeScript } from "./observe/observe-script.js";
-import { parseHolder, parseObservation, type ReadIdentity } from "./observe/observe-parse.js";
-import { shellScript } from "./shell-script.js";
-import type { Answer, Request, Shell } from "./shell.js";
+import { QuorateError, type ErrorCode } from "../../base/errors/errors.ts";
+import { failureOf } from "./commands/command-failure.ts";
+import { commandsFor } from "./commands/commands.ts";
+import type { Command } from "./commands/command.ts";
+import type { SupervisedMember } from "./commands/supervisor-commands.ts";
+import type { Host, HostAction, HostObservation, HostQuestion, LockHolder, Reachable } from "./host.ts";
+import { lockScript, unlockScript } from "./lock-script.ts";
+import { loggedInputRefusal, sendsSecret } from "./logged-input.ts";
+import { observeScript } from "./observe/observe-script.ts";
+import { parseHolder, parseObservation, type ReadIdentity } from "./observe/observe-parse.ts";
+import { shellScript } from "./shell-script.ts";
+import type { Answer, Request, Shell } from "./shell.ts";
 
 export interface ShellHostOptions {
   /** quorate's own folder on the host, which holds the lock. Absolute. */

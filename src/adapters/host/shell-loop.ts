@@ -1,6 +1,6 @@
 /** The command lines that start scripts/shell-loop.sh, the one shell that quorate keeps on a host. */
-import { invariant } from "../../base/errors/errors.js";
-import { scriptLine } from "./shell-script.js";
+import { invariant } from "../../base/errors/errors.ts";
+import { scriptLine } from "./shell-script.ts";
 
 /** How to become root on a host: "none" if the user is root or need not be, or sudo without or with a password. */
 export type Become = "none" | "sudo" | "sudo-password";

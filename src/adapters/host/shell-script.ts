@@ -3,8 +3,8 @@
  * never a part of its text. A line `. ./FILE.sh` is replaced by that file, since a host has none of these files.
  */
 import { posix } from "node:path";
-import { invariant } from "../../base/errors/errors.js";
-import { scriptFiles } from "./script-files.js";
+import { invariant } from "../../base/errors/errors.ts";
+import { scriptFiles } from "./script-files.ts";
 
 /** A result of quote.ts. Numbers stand for themselves. */
 export type Argument = string | number;

@@ -1,8 +1,8 @@
 /** Chooses the form in which a shell's payloads and answers cross its link, and tells the link what they have shown. */
 import { gunzipSync } from "node:zlib";
-import type { Links } from "./link.js";
-import { blockPieces } from "./payload-blocks.js";
-import { plainPieces, type Payload, type Piece } from "./payload.js";
+import type { Links } from "./link.ts";
+import { blockPieces } from "./payload-blocks.ts";
+import { plainPieces, type Payload, type Piece } from "./payload.ts";
 
 /** Less crosses any link in about the time in which the host starts gzip. */
 const leastCompressedBytes = 64 << 10;

@@ -4,12 +4,12 @@
  * is rejected with the same QuorateError.
  */
 import type { ChildProcessWithoutNullStreams } from "node:child_process";
-import { QuorateError } from "../../base/errors/errors.js";
-import type { Payload } from "./payload.js";
-import type { Links } from "./link.js";
-import { inflated, ShellTraffic } from "./shell-traffic.js";
-import { ErrorReader, OutputReader, type RawAnswer } from "./frame-reader.js";
-import { passwordPrompt } from "./shell-loop.js";
+import { QuorateError } from "../../base/errors/errors.ts";
+import type { Payload } from "./payload.ts";
+import type { Links } from "./link.ts";
+import { inflated, ShellTraffic } from "./shell-traffic.ts";
+import { ErrorReader, OutputReader, type RawAnswer } from "./frame-reader.ts";
+import { passwordPrompt } from "./shell-loop.ts";
 
 export interface Request {
   /** POSIX sh. Its input is the payload, or empty. */

@@ -1,5 +1,5 @@
 /** Reads files of any size from a host, in constant memory. */
-import type { Host } from "./host.js";
+import type { Host } from "./host.ts";
 
 /** Many callers need no more than this. */
 const firstPartBytes = 64 << 10;

@@ -1,7 +1,7 @@
 /** The CAs for HTTPS. Node ignores SSL_CERT_FILE, in which curl, Go and Python find a company's CA. */
 import { rootCertificates } from "node:tls";
-import { mebibyte, readBounded, whyUnreadable } from "../../base/files/bounded-file.js";
-import type { Environment } from "./proxies.js";
+import { mebibyte, readBounded, whyUnreadable } from "../../base/files/bounded-file.ts";
+import type { Environment } from "./proxies.ts";
 
 const mostBytes = 16 * mebibyte;
 

@@ -1,6 +1,6 @@
 /** One request to a receiver of notifications or pings, within a timeout. Errors contain no URL or header. */
-import type { Environment } from "./proxies.js";
-import { reasonOf, sendRequest, type HttpRequest } from "./request.js";
+import type { Environment } from "./proxies.ts";
+import { reasonOf, sendRequest, type HttpRequest } from "./request.ts";
 
 const timeoutMs = 15_000;
 

@@ -1,8 +1,8 @@
 /** One HTTP request with undici, through the proxy that the environment names. Errors contain no part of a URL's secrets. */
 import { unescape } from "node:querystring";
 import type { Dispatcher } from "undici";
-import { trustedCas, untrustedText } from "./authorities.js";
-import { proxyOptions, ProxyUrlError, proxyVariable, type Environment } from "./proxies.js";
+import { trustedCas, untrustedText } from "./authorities.ts";
+import { proxyOptions, ProxyUrlError, proxyVariable, type Environment } from "./proxies.ts";
 
 export interface HttpRequest {
   /** A user and a password in it are sent as basic authentication, and not to another site after a redirect. */

@@ -2,12 +2,12 @@
  * The names in the peer certificates that members had before quorate issued any. etcd compares them with the address
  * that a peer connects from, which the cluster file may not know, so every later peer certificate has them too.
  */
-import { parseCertificateName } from "../../cluster-file/address.js";
-import type { MemberSpec } from "../../cluster-file/spec.js";
-import type { TrustContext } from "./ca-succession.js";
-import { chainTo } from "./chain.js";
-import { readRecord, writeRecord } from "./files.js";
-import { alternativeNames, certificatesIn } from "./pem.js";
+import { parseCertificateName } from "../../cluster-file/address.ts";
+import type { MemberSpec } from "../../cluster-file/spec.ts";
+import type { TrustContext } from "./ca-succession.ts";
+import { chainTo } from "./chain.ts";
+import { readRecord, writeRecord } from "./files.ts";
+import { alternativeNames, certificatesIn } from "./pem.ts";
 
 /** The content of `pki/peer-names.json`. */
 interface NamesRecord {

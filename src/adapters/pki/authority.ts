@@ -1,5 +1,5 @@
-import type { LeafCertificate } from "../../base/tls/certificate.js";
-import type { OwnCertificate } from "../../base/tls/own-certificate.js";
+import type { LeafCertificate } from "../../base/tls/certificate.ts";
+import type { OwnCertificate } from "../../base/tls/own-certificate.ts";
 
 /** Issues and checks the certificates of one cluster. The CA key is never copied to a host. */
 export interface Authority {

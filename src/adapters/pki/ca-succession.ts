@@ -1,23 +1,23 @@
 /** CA rotation: the desired CA, the CAs that sign and are trusted until it is complete, and clients of former CAs. */
 import { existsSync } from "node:fs";
 import { dirname, join, relative, resolve } from "node:path";
-import { byHand, quorate } from "../../base/errors/advice.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import type { Spec, SuppliedPair, TlsSpec } from "../../cluster-file/spec.js";
-import { textNow } from "../../base/files/if-there.js";
-import type { TrustAnchors } from "./authority.js";
-import type { AuthorityOptions, Ca } from "./ca.js";
-import { nowOf } from "./ca.js";
-import { chainTo } from "./chain.js";
-import { readRecord, writeRecord } from "./files.js";
-import { issuedClients, type IssuedCertificate } from "./issued-clients.js";
-import { readTlsFile } from "./key-file.js";
-import { ownCa, ownCaCount } from "./own-ca.js";
-import { certificatesIn, fingerprintOf, joinPem, rootsIn, validityOf } from "./pem.js";
-import { ownPerson, personIn } from "./person.js";
-import { revokedSerials } from "./revocation-record.js";
-import { suppliedCa } from "./supplied.js";
-import { certificatesOnly } from "./supplied-pem.js";
+import { byHand, quorate } from "../../base/errors/advice.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import type { Spec, SuppliedPair, TlsSpec } from "../../cluster-file/spec.ts";
+import { textNow } from "../../base/files/if-there.ts";
+import type { TrustAnchors } from "./authority.ts";
+import type { AuthorityOptions, Ca } from "./ca.ts";
+import { nowOf } from "./ca.ts";
+import { chainTo } from "./chain.ts";
+import { readRecord, writeRecord } from "./files.ts";
+import { issuedClients, type IssuedCertificate } from "./issued-clients.ts";
+import { readTlsFile } from "./key-file.ts";
+import { ownCa, ownCaCount } from "./own-ca.ts";
+import { certificatesIn, fingerprintOf, joinPem, rootsIn, validityOf } from "./pem.ts";
+import { ownPerson, personIn } from "./person.ts";
+import { revokedSerials } from "./revocation-record.ts";
+import { suppliedCa } from "./supplied.ts";
+import { certificatesOnly } from "./supplied-pem.ts";
 
 /**
  * The content of `pki/cas.json`, which is written when there is a second CA. Without this file, the only CA is the one

@@ -1,13 +1,13 @@
 import type { KeyObject } from "node:crypto";
-import type { Clock } from "../../base/time/clock.js";
-import { mismatch } from "./certificate-problems.js";
-import type { Issuer } from "./certificate.js";
-import { clockFault, commonSkew, demandNoClockFault, type Skews } from "../../base/tls/clock-skew.js";
-import { hostClocksOf, type HostClocks } from "./host-clocks.js";
-import { signingKey } from "./keys.js";
-import { certificatesIn, validityOf } from "./pem.js";
-import type { AskPassphrase } from "./secret.js";
-import type { Validity } from "./validity.js";
+import type { Clock } from "../../base/time/clock.ts";
+import { mismatch } from "./certificate-problems.ts";
+import type { Issuer } from "./certificate.ts";
+import { clockFault, commonSkew, demandNoClockFault, type Skews } from "../../base/tls/clock-skew.ts";
+import { hostClocksOf, type HostClocks } from "./host-clocks.ts";
+import { signingKey } from "./keys.ts";
+import { certificatesIn, validityOf } from "./pem.ts";
+import type { AskPassphrase } from "./secret.ts";
+import type { Validity } from "./validity.ts";
 
 /** A CA that issues certificates for this cluster. */
 export interface Ca {

@@ -1,12 +1,12 @@
 /** Checks that apply to every supplied certificate and its key. */
 import type { X509Certificate } from "node:crypto";
-import { QuorateError } from "../../base/errors/errors.js";
-import type { Fault } from "./judge.js";
-import { readTlsFile } from "./key-file.js";
-import { describeKey, isWeak } from "./keys.js";
-import { certificatesIn, commonNameOf } from "./pem.js";
-import { collect } from "./problems.js";
-import { certificatesOnly } from "./supplied-pem.js";
+import { QuorateError } from "../../base/errors/errors.ts";
+import type { Fault } from "./judge.ts";
+import { readTlsFile } from "./key-file.ts";
+import { describeKey, isWeak } from "./keys.ts";
+import { certificatesIn, commonNameOf } from "./pem.ts";
+import { collect } from "./problems.ts";
+import { certificatesOnly } from "./supplied-pem.ts";
 
 /** Read the certificates in a file. If the file cannot be used, the result is empty and `problems` gets the reason. */
 export async function readCertificates(

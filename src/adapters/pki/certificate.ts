@@ -1,13 +1,13 @@
 /** Creates certificates. The X.509 library is imported only when a function here is called. */
 import { createHash, randomBytes, webcrypto, type KeyObject } from "node:crypto";
 import { isIP } from "node:net";
-import type { TlsSpec } from "../../cluster-file/spec.js";
-import type { SigningKey } from "./keys.js";
-import { x509, type X509Library } from "./library.js";
-import { documentSigning } from "./operator-certificate.js";
-import type { Profile } from "./profile.js";
-import { usageIds } from "../../base/tls/certificate.js";
-import type { Validity } from "./validity.js";
+import type { TlsSpec } from "../../cluster-file/spec.ts";
+import type { SigningKey } from "./keys.ts";
+import { x509, type X509Library } from "./library.ts";
+import { documentSigning } from "./operator-certificate.ts";
+import type { Profile } from "./profile.ts";
+import { usageIds } from "../../base/tls/certificate.ts";
+import type { Validity } from "./validity.ts";
 
 /** A CA certificate, in PEM, and its key. */
 export interface Issuer {

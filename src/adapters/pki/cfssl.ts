@@ -1,14 +1,14 @@
 /** Converts cfssl's JSON inputs, as the tutorial writes them, to the `tls` part of a cluster file. */
 import { LineCounter } from "yaml";
-import { parseYaml } from "../../base/files/yaml.js";
+import { parseYaml } from "../../base/files/yaml.ts";
 import * as z from "zod/mini";
-import { QuorateError } from "../../base/errors/errors.js";
-import { withLineFeeds } from "../../base/files/user-text.js";
-import { isLoopback, parseCertificateName } from "../../cluster-file/address.js";
-import { pathText, type YamlPath } from "../../cluster-file/problem.js";
-import type { KeyAlgorithm, TlsSpec } from "../../cluster-file/spec.js";
-import { positionOf } from "../../cluster-file/text/positions.js";
-import { aliasTargets } from "../../cluster-file/text/references.js";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { withLineFeeds } from "../../base/files/user-text.ts";
+import { isLoopback, parseCertificateName } from "../../cluster-file/address.ts";
+import { pathText, type YamlPath } from "../../cluster-file/problem.ts";
+import type { KeyAlgorithm, TlsSpec } from "../../cluster-file/spec.ts";
+import { positionOf } from "../../cluster-file/text/positions.ts";
+import { aliasTargets } from "../../cluster-file/text/references.ts";
 
 /** The text of a file, and its path for messages. */
 export interface JsonFile {

@@ -1,5 +1,5 @@
 import type { X509Certificate } from "node:crypto";
-import { isIssuedBy } from "../../base/tls/issuer.js";
+import { isIssuedBy } from "../../base/tls/issuer.ts";
 
 /** Maximum number of certificates below the trusted one; no cluster has more. */
 const longest = 8;

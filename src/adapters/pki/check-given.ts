@@ -1,16 +1,16 @@
 /** Checks whether supplied certificates and keys, of a CA or others, can serve their purpose. */
 import type { X509Certificate, KeyObject } from "node:crypto";
-import { byHand, quorate } from "../../base/errors/advice.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import type { MemberSpec, SuppliedPair } from "../../cluster-file/spec.js";
-import { mismatch, problemsOf, readCertificates } from "./certificate-problems.js";
-import { chainTo, signs } from "./chain.js";
-import { purposeFaults, type Requirement, dateFaults } from "./judge.js";
-import { demandPrivate, plainKey, readKeyFile } from "./key-file.js";
-import { keyPem } from "./keys.js";
-import { subjectLine, commonNameOf } from "./pem.js";
-import { collect } from "./problems.js";
-import { dialled } from "./profile.js";
+import { byHand, quorate } from "../../base/errors/advice.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import type { MemberSpec, SuppliedPair } from "../../cluster-file/spec.ts";
+import { mismatch, problemsOf, readCertificates } from "./certificate-problems.ts";
+import { chainTo, signs } from "./chain.ts";
+import { purposeFaults, type Requirement, dateFaults } from "./judge.ts";
+import { demandPrivate, plainKey, readKeyFile } from "./key-file.ts";
+import { keyPem } from "./keys.ts";
+import { subjectLine, commonNameOf } from "./pem.ts";
+import { collect } from "./problems.ts";
+import { dialled } from "./profile.ts";
 
 /** The names and usages that a supplied leaf certificate must have. */
 type LeafNeeds = Pick<Requirement, "names" | "usages">;

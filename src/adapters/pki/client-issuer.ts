@@ -1,7 +1,7 @@
 /** The certificates of the clients that the cluster file lists. */
-import type { LeafCertificate } from "../../base/tls/certificate.js";
-import type { ListedClient } from "../../cluster-file/clients/listed-client.js";
-import type { Secret } from "./secret.js";
+import type { LeafCertificate } from "../../base/tls/certificate.ts";
+import type { ListedClient } from "../../cluster-file/clients/listed-client.ts";
+import type { Secret } from "./secret.ts";
 
 export interface ClientIssuer {
   /** @returns undefined when the PEM text has no certificate */

@@ -5,7 +5,7 @@
  */
 import { createCipheriv, createPrivateKey, randomBytes, scrypt, type KeyObject } from "node:crypto";
 import { promisify } from "node:util";
-import { x509 } from "./library.js";
+import { x509 } from "./library.ts";
 
 /** Derive a key, or a digest of a password, with scrypt. `length` is in bytes. */
 export const derive = promisify(scrypt) as (

@@ -3,12 +3,12 @@
  * With it, a machine that has only the old CA can check the shared records. It gives no connection any trust.
  */
 import type { X509Certificate } from "node:crypto";
-import { makeLeaf } from "./certificate.js";
-import type { Signer } from "./ca.js";
-import { chainTo } from "./chain.js";
-import { readableCertificates } from "./leaf-certificate.js";
-import { isOperatorCertificate } from "./operator-certificate.js";
-import { certificatesIn, commonNameOf } from "./pem.js";
+import { makeLeaf } from "./certificate.ts";
+import type { Signer } from "./ca.ts";
+import { chainTo } from "./chain.ts";
+import { readableCertificates } from "./leaf-certificate.ts";
+import { isOperatorCertificate } from "./operator-certificate.ts";
+import { certificatesIn, commonNameOf } from "./pem.ts";
 
 /** Both in PEM. */
 export interface Endorsement {

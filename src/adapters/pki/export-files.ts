@@ -1,18 +1,18 @@
 /** Writes certificates and keys to folders that the operator chose. */
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
-import { byHand, quorate } from "../../base/errors/advice.js";
-import { replaceFile } from "../../base/files/durable-file.js";
-import { entryPattern, ignoreInGit } from "../../base/files/git-ignore.js";
-import { ifThere } from "../../base/files/if-there.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import { makeFolder } from "./files.js";
-import { plainKey } from "./key-file.js";
-import { keyPem } from "./keys.js";
-import { throwAny } from "./problems.js";
-import { isCertificate } from "./sets.js";
-import { certificatesOnly, countKeys, decodePem } from "./supplied-pem.js";
-import type { Authority } from "./authority.js";
+import { byHand, quorate } from "../../base/errors/advice.ts";
+import { replaceFile } from "../../base/files/durable-file.ts";
+import { entryPattern, ignoreInGit } from "../../base/files/git-ignore.ts";
+import { ifThere } from "../../base/files/if-there.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { makeFolder } from "./files.ts";
+import { plainKey } from "./key-file.ts";
+import { keyPem } from "./keys.ts";
+import { throwAny } from "./problems.ts";
+import { isCertificate } from "./sets.ts";
+import { certificatesOnly, countKeys, decodePem } from "./supplied-pem.ts";
+import type { Authority } from "./authority.ts";
 
 /**
  * Write files to a folder that the operator chose, readable only by their owner, and ignored by git. Existing files with

@@ -1,11 +1,11 @@
 /** Folders for private keys: only their owner can access them and the files in them. */
 import { link, mkdir, readFile, rm } from "node:fs/promises";
 import { dirname, join } from "node:path";
-import type { Spec } from "../../cluster-file/spec.js";
-import { replaceFile, temporaryName, syncFolder, writeNew } from "../../base/files/durable-file.js";
-import { ifThere } from "../../base/files/if-there.js";
-import { readRecordFile, refuseNewerRecord } from "../../base/files/record-file.js";
-import { withFormat, type RecordKind } from "../../base/files/record-format.js";
+import type { Spec } from "../../cluster-file/spec.ts";
+import { replaceFile, temporaryName, syncFolder, writeNew } from "../../base/files/durable-file.ts";
+import { ifThere } from "../../base/files/if-there.ts";
+import { readRecordFile, refuseNewerRecord } from "../../base/files/record-file.ts";
+import { withFormat, type RecordKind } from "../../base/files/record-format.ts";
 
 /** Where the authority keeps its files: `pki` in the spec's state folder. */
 export const pkiFolder = (spec: Pick<Spec, "stateDir">): string => join(spec.stateDir, "pki");

@@ -1,16 +1,16 @@
 /** Certifies the key that a listed client has, for a host to which no key may be sent. */
-import { QuorateError, invariant } from "../../base/errors/errors.js";
-import { certificateNameOf } from "../../cluster-file/clients/every-kind.js";
-import type { ListedClient } from "../../cluster-file/clients/listed-client.js";
-import type { Spec } from "../../cluster-file/spec.js";
-import { demandRightClock, type AuthorityOptions } from "./ca.js";
-import { makeLeaf } from "./certificate.js";
-import { pkiFolder } from "./files.js";
-import { recordClient } from "./issued-clients.js";
-import { readableCertificates } from "./leaf-certificate.js";
-import { successionOf } from "./open-authority.js";
-import { validityOf } from "./pem.js";
-import { revokedSerials } from "./revocation-record.js";
+import { QuorateError, invariant } from "../../base/errors/errors.ts";
+import { certificateNameOf } from "../../cluster-file/clients/every-kind.ts";
+import type { ListedClient } from "../../cluster-file/clients/listed-client.ts";
+import type { Spec } from "../../cluster-file/spec.ts";
+import { demandRightClock, type AuthorityOptions } from "./ca.ts";
+import { makeLeaf } from "./certificate.ts";
+import { pkiFolder } from "./files.ts";
+import { recordClient } from "./issued-clients.ts";
+import { readableCertificates } from "./leaf-certificate.ts";
+import { successionOf } from "./open-authority.ts";
+import { validityOf } from "./pem.ts";
+import { revokedSerials } from "./revocation-record.ts";
 
 /**
  * The new certificate has the dates of the model, and is recorded under its name. So both are revoked together, and

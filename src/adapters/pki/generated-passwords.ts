@@ -2,10 +2,10 @@
 import { randomBytes } from "node:crypto";
 import { readFile, rm } from "node:fs/promises";
 import { join } from "node:path";
-import { makeRecordsFolder } from "../../base/files/durable-file.js";
-import { ifThere } from "../../base/files/if-there.js";
-import { makeFolder, writeOnce } from "./files.js";
-import { Secret } from "./secret.js";
+import { makeRecordsFolder } from "../../base/files/durable-file.ts";
+import { ifThere } from "../../base/files/if-there.ts";
+import { makeFolder, writeOnce } from "./files.ts";
+import { Secret } from "./secret.ts";
 
 const passwordBytes = 24;
 

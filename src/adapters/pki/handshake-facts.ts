@@ -1,16 +1,16 @@
 /** What the rule of new connections needs to know of the certificates on hosts, and of those that are to come. */
 import type { X509Certificate } from "node:crypto";
 import { existsSync } from "node:fs";
-import { QuorateError } from "../../base/errors/errors.js";
-import type { KeyType, LeafCertificate } from "../../base/tls/certificate.js";
-import type { KeyAlgorithm } from "../../cluster-file/spec.js";
-import type { Authority, InstalledSet, UpcomingLeaves } from "./authority.js";
-import type { TrustContext } from "./ca-succession.js";
-import { leafIn, readableCertificates } from "./leaf-certificate.js";
-import { withNamesOf, type NextSets } from "./member-sets.js";
-import { fingerprintsOf } from "./pem.js";
-import { rootProfile, type Profile } from "./profile.js";
-import { readRevocations } from "./revocation-record.js";
+import { QuorateError } from "../../base/errors/errors.ts";
+import type { KeyType, LeafCertificate } from "../../base/tls/certificate.ts";
+import type { KeyAlgorithm } from "../../cluster-file/spec.ts";
+import type { Authority, InstalledSet, UpcomingLeaves } from "./authority.ts";
+import type { TrustContext } from "./ca-succession.ts";
+import { leafIn, readableCertificates } from "./leaf-certificate.ts";
+import { withNamesOf, type NextSets } from "./member-sets.ts";
+import { fingerprintsOf } from "./pem.ts";
+import { rootProfile, type Profile } from "./profile.ts";
+import { readRevocations } from "./revocation-record.ts";
 
 type Sets = Readonly<Record<string, InstalledSet>>;
 

@@ -1,6 +1,6 @@
 /** Where the authority learns the clocks of the members' hosts, by which it judges and signs. */
 import { AsyncLocalStorage } from "node:async_hooks";
-import type { Skews } from "../../base/tls/clock-skew.js";
+import type { Skews } from "../../base/tls/clock-skew.ts";
 
 export interface HostClocks {
   /** The skews of a recent observation; none if there was none. */

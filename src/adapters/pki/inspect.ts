@@ -1,11 +1,11 @@
 /** Converts certificates to readable facts, for tables and JSON. */
 import type { X509Certificate } from "node:crypto";
-import type { CertificateFacts } from "./authority.js";
-import { describeKey } from "./keys.js";
-import { documentSigning } from "./operator-certificate.js";
-import { alternativeNames, subjectLine, validityOf } from "./pem.js";
-import { usageIds } from "../../base/tls/certificate.js";
-import { daysLeft } from "./validity.js";
+import type { CertificateFacts } from "./authority.ts";
+import { describeKey } from "./keys.ts";
+import { documentSigning } from "./operator-certificate.ts";
+import { alternativeNames, subjectLine, validityOf } from "./pem.ts";
+import { usageIds } from "../../base/tls/certificate.ts";
+import { daysLeft } from "./validity.ts";
 
 const usageNames = new Map(Object.entries({ ...usageIds, documentSigning }).map(([name, id]) => [id, name]));
 

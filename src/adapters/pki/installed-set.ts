@@ -1,14 +1,14 @@
 /** Why a valid set of certificates on a host has to be installed again. */
 import type { X509Certificate } from "node:crypto";
-import type { SuppliedPair, TlsSpec } from "../../cluster-file/spec.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import { sha256Of } from "../../base/files/digest.js";
-import type { CertificateCheck, InstalledSet } from "./authority.js";
-import { chainTo } from "./chain.js";
-import { describeKey, hasAlgorithm } from "./keys.js";
-import { readableCertificates } from "./leaf-certificate.js";
-import { certificatesIn, fingerprintOf } from "./pem.js";
-import { certificatesOnly, countKeys, hasStrayContent, readBytes, readCertificateFile } from "./supplied-pem.js";
+import type { SuppliedPair, TlsSpec } from "../../cluster-file/spec.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { sha256Of } from "../../base/files/digest.ts";
+import type { CertificateCheck, InstalledSet } from "./authority.ts";
+import { chainTo } from "./chain.ts";
+import { describeKey, hasAlgorithm } from "./keys.ts";
+import { readableCertificates } from "./leaf-certificate.ts";
+import { certificatesIn, fingerprintOf } from "./pem.ts";
+import { certificatesOnly, countKeys, hasStrayContent, readBytes, readCertificateFile } from "./supplied-pem.ts";
 
 /** The check of a set whose files an earlier release copied as they were supplied: they are written anew. */
 export function checkContent(

@@ -1,13 +1,13 @@
 /** A login to kubeadm's etcd for the time in which no node has one: a control plane that is lost whole. */
-import { makeRecordsFolder } from "../../base/files/durable-file.js";
-import { nodeLoginFiles, nodeLoginFolder } from "../../cluster-file/kubeadm.js";
-import type { Spec } from "../../cluster-file/spec.js";
-import { makeLeaf } from "./certificate.js";
-import { plainKey } from "./key-file.js";
-import { keyPem, makeKey, signingKey } from "./keys.js";
-import type { Profile } from "./profile.js";
-import { publishSet } from "./sets.js";
-import { validityFor } from "./validity.js";
+import { makeRecordsFolder } from "../../base/files/durable-file.ts";
+import { nodeLoginFiles, nodeLoginFolder } from "../../cluster-file/kubeadm.ts";
+import type { Spec } from "../../cluster-file/spec.ts";
+import { makeLeaf } from "./certificate.ts";
+import { plainKey } from "./key-file.ts";
+import { keyPem, makeKey, signingKey } from "./keys.ts";
+import type { Profile } from "./profile.ts";
+import { publishSet } from "./sets.ts";
+import { validityFor } from "./validity.ts";
 
 /** The name in kubeadm's own certificate, which replaces this one. */
 const profile: Profile = { commonName: "kube-etcd-healthcheck-client", usages: ["clientAuth"], names: [] };

@@ -1,22 +1,22 @@
 /** Issues more client certificates: `quorate certs issue NAME` and `quorate state export --for NAME`. */
 import { join } from "node:path";
-import { QuorateError, invariant } from "../../base/errors/errors.js";
-import type { Spec } from "../../cluster-file/spec.js";
-import type { Person } from "./authority.js";
-import type { Succession } from "./ca-succession.js";
-import { nowOf, type AuthorityOptions } from "./ca.js";
-import { exportFiles } from "./export-files.js";
-import { issueSet } from "./leaf.js";
-import { issuePerson } from "./issue-person.js";
-import { pkiFolder } from "./files.js";
-import { readableCertificates } from "./leaf-certificate.js";
-import { personOf } from "./person.js";
-import { revokedSerials } from "./revocation-record.js";
-import { peerNameOf, rootCommonName } from "./names.js";
-import { clientsFolder, issuedClients } from "./issued-clients.js";
-import { successionOf } from "./open-authority.js";
-import { publishSet, type SetFiles } from "./sets.js";
-import { demandWithin } from "./validity.js";
+import { QuorateError, invariant } from "../../base/errors/errors.ts";
+import type { Spec } from "../../cluster-file/spec.ts";
+import type { Person } from "./authority.ts";
+import type { Succession } from "./ca-succession.ts";
+import { nowOf, type AuthorityOptions } from "./ca.ts";
+import { exportFiles } from "./export-files.ts";
+import { issueSet } from "./leaf.ts";
+import { issuePerson } from "./issue-person.ts";
+import { pkiFolder } from "./files.ts";
+import { readableCertificates } from "./leaf-certificate.ts";
+import { personOf } from "./person.ts";
+import { revokedSerials } from "./revocation-record.ts";
+import { peerNameOf, rootCommonName } from "./names.ts";
+import { clientsFolder, issuedClients } from "./issued-clients.ts";
+import { successionOf } from "./open-authority.ts";
+import { publishSet, type SetFiles } from "./sets.ts";
+import { demandWithin } from "./validity.ts";
 
 export interface ClientRequest {
   /** CN, which etcd uses as the user name. Default: the certificate's name. */

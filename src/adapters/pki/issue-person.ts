@@ -1,11 +1,11 @@
 /** Issues the certificate of a person: for `quorate state export --for NAME`, and when that machine renews its own. */
 import { join } from "node:path";
-import type { Person } from "./authority.js";
-import type { TrustContext } from "./ca-succession.js";
-import { clientsFolder } from "./issued-clients.js";
-import { issueSet } from "./leaf.js";
-import { personProfile } from "./person.js";
-import { publishSet, type SetFiles } from "./sets.js";
+import type { Person } from "./authority.ts";
+import type { TrustContext } from "./ca-succession.ts";
+import { clientsFolder } from "./issued-clients.ts";
+import { issueSet } from "./leaf.ts";
+import { personProfile } from "./person.ts";
+import { publishSet, type SetFiles } from "./sets.ts";
 
 /**
  * The certificate is recorded like a client's, so that it can be revoked. The key is stored nowhere.

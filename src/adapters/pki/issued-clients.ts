@@ -1,11 +1,11 @@
 import { readdir, readlink } from "node:fs/promises";
 import { join } from "node:path";
-import type { Spec } from "../../cluster-file/spec.js";
-import { sha256Of } from "../../base/files/digest.js";
-import { replaceFile } from "../../base/files/durable-file.js";
-import { ifThere } from "../../base/files/if-there.js";
-import { makeFolder, pkiFolder, readIfThere } from "./files.js";
-import { readableCertificates } from "./leaf-certificate.js";
+import type { Spec } from "../../cluster-file/spec.ts";
+import { sha256Of } from "../../base/files/digest.ts";
+import { replaceFile } from "../../base/files/durable-file.ts";
+import { ifThere } from "../../base/files/if-there.ts";
+import { makeFolder, pkiFolder, readIfThere } from "./files.ts";
+import { readableCertificates } from "./leaf-certificate.ts";
 
 /** The folder with one folder per client name, each of which has one folder per certificate issued under that name. */
 export const clientsFolder = (spec: Pick<Spec, "stateDir">): string => join(pkiFolder(spec), "clients");

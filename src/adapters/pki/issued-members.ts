@@ -5,11 +5,11 @@
 import type { X509Certificate } from "node:crypto";
 import { readdir } from "node:fs/promises";
 import { join } from "node:path";
-import { replaceFile } from "../../base/files/durable-file.js";
-import { ifThere } from "../../base/files/if-there.js";
-import { makeFolder, readIfThere } from "./files.js";
-import { readableCertificates } from "./leaf-certificate.js";
-import type { SetFiles } from "./sets.js";
+import { replaceFile } from "../../base/files/durable-file.ts";
+import { ifThere } from "../../base/files/if-there.ts";
+import { makeFolder, readIfThere } from "./files.ts";
+import { readableCertificates } from "./leaf-certificate.ts";
+import type { SetFiles } from "./sets.ts";
 
 export interface MemberCertificate {
   readonly name: string;

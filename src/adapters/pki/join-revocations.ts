@@ -6,12 +6,12 @@ import { webcrypto, type X509Certificate } from "node:crypto";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { isDeepStrictEqual } from "node:util";
-import { sha256Of } from "../../base/files/digest.js";
-import { replaceFile } from "../../base/files/durable-file.js";
-import { ifThere } from "../../base/files/if-there.js";
-import { makeFolder } from "./files.js";
-import { x509 } from "./library.js";
-import { fingerprintOf } from "./pem.js";
+import { sha256Of } from "../../base/files/digest.ts";
+import { replaceFile } from "../../base/files/durable-file.ts";
+import { ifThere } from "../../base/files/if-there.ts";
+import { makeFolder } from "./files.ts";
+import { x509 } from "./library.ts";
+import { fingerprintOf } from "./pem.ts";
 import {
   readRevocations,
   reasonCodes,
@@ -21,7 +21,7 @@ import {
   writeRevocations,
   type ListRecord,
   type RevokedCertificate,
-} from "./revocation-record.js";
+} from "./revocation-record.ts";
 
 interface CheckedCrl {
   readonly bytes: Uint8Array;

@@ -1,14 +1,14 @@
 /** Checks of a member's certificates. Synchronous and fast, since every observation of every host runs them. */
 import type { X509Certificate } from "node:crypto";
-import { count } from "../../base/errors/count.js";
-import { QuorateError, type ErrorCode } from "../../base/errors/errors.js";
-import type { Remedy } from "../../base/errors/remedy.js";
-import type { CertificateCheck } from "./authority.js";
-import { chainTo } from "./chain.js";
-import { certificatesIn, commonNameOf, fingerprintsOf, validityOf } from "./pem.js";
-import { usagesOf, type Usage } from "../../base/tls/certificate.js";
-import { daysLeft, issuedAt, shareLeft, wholeSecond, type Validity } from "./validity.js";
-import { isValidFor } from "../../cluster-file/certificate-names.js";
+import { count } from "../../base/errors/count.ts";
+import { QuorateError, type ErrorCode } from "../../base/errors/errors.ts";
+import type { Remedy } from "../../base/errors/remedy.ts";
+import type { CertificateCheck } from "./authority.ts";
+import { chainTo } from "./chain.ts";
+import { certificatesIn, commonNameOf, fingerprintsOf, validityOf } from "./pem.ts";
+import { usagesOf, type Usage } from "../../base/tls/certificate.ts";
+import { daysLeft, issuedAt, shareLeft, wholeSecond, type Validity } from "./validity.ts";
+import { isValidFor } from "../../cluster-file/certificate-names.ts";
 
 /** What a certificate must have. */
 export interface Requirement {

@@ -1,16 +1,16 @@
 /** A client certificate whose key stays in the records, so that it can be exported again. */
 import { join } from "node:path";
-import type { Spec } from "../../cluster-file/spec.js";
-import { invariant } from "../../base/errors/errors.js";
-import type { Authority } from "./authority.js";
-import { nowOf, readSkews, type AuthorityOptions } from "./ca.js";
-import { chainTo } from "./chain.js";
-import { pkiFolder } from "./files.js";
-import { issueClient } from "./issue-client.js";
-import { clientsFolder, issuedClients } from "./issued-clients.js";
-import { certificatesIn, fingerprintOf, validityOf } from "./pem.js";
-import { revokedSerials } from "./revocation-record.js";
-import { readLive, type SetFiles } from "./sets.js";
+import type { Spec } from "../../cluster-file/spec.ts";
+import { invariant } from "../../base/errors/errors.ts";
+import type { Authority } from "./authority.ts";
+import { nowOf, readSkews, type AuthorityOptions } from "./ca.ts";
+import { chainTo } from "./chain.ts";
+import { pkiFolder } from "./files.ts";
+import { issueClient } from "./issue-client.ts";
+import { clientsFolder, issuedClients } from "./issued-clients.ts";
+import { certificatesIn, fingerprintOf, validityOf } from "./pem.ts";
+import { revokedSerials } from "./revocation-record.ts";
+import { readLive, type SetFiles } from "./sets.ts";
 
 /**
  * The stored certificate of this name, or a new one if that is due, revoked, replaced by another machine, for another

@@ -1,13 +1,13 @@
 /** Reads private keys from files that quorate, cfssl (SEC1, PKCS#1) or other tools wrote. */
 import { createPrivateKey, type KeyObject } from "node:crypto";
 import { stat } from "node:fs/promises";
-import { adviceWord } from "../../base/errors/advice.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import { readBounded } from "../../base/files/bounded-file.js";
-import { decryptKey, isEncrypted } from "./encrypted-key.js";
-import { firstLabel } from "./pem.js";
-import { revealed, type AskPassphrase } from "./secret.js";
-import { demandPem, largestPemFile, unreadable } from "./supplied-pem.js";
+import { adviceWord } from "../../base/errors/advice.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { readBounded } from "../../base/files/bounded-file.ts";
+import { decryptKey, isEncrypted } from "./encrypted-key.ts";
+import { firstLabel } from "./pem.ts";
+import { revealed, type AskPassphrase } from "./secret.ts";
+import { demandPem, largestPemFile, unreadable } from "./supplied-pem.ts";
 
 /** @throws QuorateError E_TLS_FILE; E_PEM for another form, such as DER */
 export async function readTlsFile(path: string): Promise<string> {

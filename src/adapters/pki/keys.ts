@@ -1,7 +1,7 @@
 import { generateKeyPair, webcrypto, type KeyObject } from "node:crypto";
 import { promisify } from "node:util";
-import { QuorateError } from "../../base/errors/errors.js";
-import type { KeyAlgorithm } from "../../cluster-file/spec.js";
+import { QuorateError } from "../../base/errors/errors.ts";
+import type { KeyAlgorithm } from "../../cluster-file/spec.ts";
 
 const generate = promisify(generateKeyPair);
 

@@ -1,12 +1,12 @@
 /** The authority of a cluster whose certificates kubeadm issues. It logs in, and judges; it signs nothing. */
-import { QuorateError } from "../../base/errors/errors.js";
-import { keptByKubeadm } from "../../cluster-file/kubeadm.js";
-import type { Spec } from "../../cluster-file/spec.js";
-import { ways } from "../../platforms/kubeadm/ways.js";
-import type { Authority, CertificateCheck, InstalledSet } from "./authority.js";
-import { dateFaults } from "./judge.js";
-import { copiedLogin, refreshNodeLogin, type ReadNodeLogins } from "./node-login.js";
-import { certificatesIn, validityOf } from "./pem.js";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { keptByKubeadm } from "../../cluster-file/kubeadm.ts";
+import type { Spec } from "../../cluster-file/spec.ts";
+import { ways } from "../../platforms/kubeadm/ways.ts";
+import type { Authority, CertificateCheck, InstalledSet } from "./authority.ts";
+import { dateFaults } from "./judge.ts";
+import { copiedLogin, refreshNodeLogin, type ReadNodeLogins } from "./node-login.ts";
+import { certificatesIn, validityOf } from "./pem.ts";
 
 /** kubeadm renews certificates at each upgrade, so only their last weeks are worth a warning. Milliseconds. */
 const dueWithinMs = 30 * 86_400_000;

@@ -1,12 +1,12 @@
 /** Reads certificates into the values of the rule of new connections. */
 import type { X509Certificate } from "node:crypto";
-import { QuorateError } from "../../base/errors/errors.js";
-import { commonNameIn, keyTypeOf, usagesOf, type LeafCertificate } from "../../base/tls/certificate.js";
-import { isIssuedBy } from "../../base/tls/issuer.js";
-import { namesToMatch } from "../../base/tls/names.js";
-import { chainTo } from "./chain.js";
-import { dateFaults } from "./judge.js";
-import { certificatesIn, fingerprintsOf } from "./pem.js";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { commonNameIn, keyTypeOf, usagesOf, type LeafCertificate } from "../../base/tls/certificate.ts";
+import { isIssuedBy } from "../../base/tls/issuer.ts";
+import { namesToMatch } from "../../base/tls/names.ts";
+import { chainTo } from "./chain.ts";
+import { dateFaults } from "./judge.ts";
+import { certificatesIn, fingerprintsOf } from "./pem.ts";
 
 /** The certificates of a PEM text; none when it cannot be read. */
 export function readableCertificates(pem: string | undefined): X509Certificate[] {

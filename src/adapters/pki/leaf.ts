@@ -1,16 +1,16 @@
 /** Issues certificates with the CA that signs now, and generates their keys. */
 import type { KeyObject } from "node:crypto";
-import { count } from "../../base/errors/count.js";
-import { byHand, quorate } from "../../base/errors/advice.js";
-import type { Spec, TlsSpec } from "../../cluster-file/spec.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import { demandRightClock, nowOf, type AuthorityOptions, type Ca, type Signer } from "./ca.js";
-import { keyPem, makeKey } from "./keys.js";
-import { x509 } from "./library.js";
-import type { Profile } from "./profile.js";
-import type { SetFiles } from "./sets.js";
-import { validityWithin, type Validity } from "./validity.js";
-import { makeLeaf } from "./certificate.js";
+import { count } from "../../base/errors/count.ts";
+import { byHand, quorate } from "../../base/errors/advice.ts";
+import type { Spec, TlsSpec } from "../../cluster-file/spec.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { demandRightClock, nowOf, type AuthorityOptions, type Ca, type Signer } from "./ca.ts";
+import { keyPem, makeKey } from "./keys.ts";
+import { x509 } from "./library.ts";
+import type { Profile } from "./profile.ts";
+import type { SetFiles } from "./sets.ts";
+import { validityWithin, type Validity } from "./validity.ts";
+import { makeLeaf } from "./certificate.ts";
 
 interface Signing {
   readonly spec: Spec;

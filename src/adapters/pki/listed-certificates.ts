@@ -1,19 +1,19 @@
 /** Reads and issues the certificates of the clients that the cluster file lists. */
-import type { LeafCertificate } from "../../base/tls/certificate.js";
-import { certificateNameOf } from "../../cluster-file/clients/every-kind.js";
-import { listedKinds, type ListedClient, type ListedKind } from "../../cluster-file/clients/listed-client.js";
-import type { Spec } from "../../cluster-file/spec.js";
-import type { Authority } from "./authority.js";
-import type { ClientIssuer, ClientLeaf } from "./client-issuer.js";
-import { nowOf, readSkews, type AuthorityOptions } from "./ca.js";
-import { pkiFolder } from "./files.js";
-import { forPresentKey } from "./for-present-key.js";
-import { issueClient } from "./issue-client.js";
-import { keptClient } from "./kept-client.js";
-import { leafIn, readableCertificates } from "./leaf-certificate.js";
-import { revokedSerials } from "./revocation-record.js";
-import { Secret } from "./secret.js";
-import { issuedClients } from "./issued-clients.js";
+import type { LeafCertificate } from "../../base/tls/certificate.ts";
+import { certificateNameOf } from "../../cluster-file/clients/every-kind.ts";
+import { listedKinds, type ListedClient, type ListedKind } from "../../cluster-file/clients/listed-client.ts";
+import type { Spec } from "../../cluster-file/spec.ts";
+import type { Authority } from "./authority.ts";
+import type { ClientIssuer, ClientLeaf } from "./client-issuer.ts";
+import { nowOf, readSkews, type AuthorityOptions } from "./ca.ts";
+import { pkiFolder } from "./files.ts";
+import { forPresentKey } from "./for-present-key.ts";
+import { issueClient } from "./issue-client.ts";
+import { keptClient } from "./kept-client.ts";
+import { leafIn, readableCertificates } from "./leaf-certificate.ts";
+import { revokedSerials } from "./revocation-record.ts";
+import { Secret } from "./secret.ts";
+import { issuedClients } from "./issued-clients.ts";
 
 interface IssuedLeaf {
   readonly kind: ListedKind;

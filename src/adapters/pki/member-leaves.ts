@@ -1,10 +1,10 @@
 /** Issues a member's two certificates, each with the CA that is responsible for it. */
 import type { KeyObject } from "node:crypto";
-import type { Ca } from "./ca.js";
-import type { TrustContext } from "./ca-succession.js";
-import { certify, issueSet } from "./leaf.js";
-import type { Profile } from "./profile.js";
-import type { SetFiles } from "./sets.js";
+import type { Ca } from "./ca.ts";
+import type { TrustContext } from "./ca-succession.ts";
+import { certify, issueSet } from "./leaf.ts";
+import type { Profile } from "./profile.ts";
+import type { SetFiles } from "./sets.ts";
 
 /** @returns a whole set, with new keys */
 export async function issueMember(

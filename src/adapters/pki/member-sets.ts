@@ -1,27 +1,27 @@
 /** The certificates of members: supplied, issued and stored here, or signed for keys that stay on the host. */
 import { join } from "node:path";
-import { QuorateError, invariant } from "../../base/errors/errors.js";
-import type { MemberSpec, SuppliedPair } from "../../cluster-file/spec.js";
-import { adoptedNames } from "./adopted-names.js";
-import type { Authority, CertificateCheck, InstalledSet, MemberIssuer, MemberTrust } from "./authority.js";
-import { nowOf, type Ca } from "./ca.js";
-import type { TrustContext } from "./ca-succession.js";
-import { checkLeaf, memberNeeds } from "./check-given.js";
-import { checkAlgorithm, checkContent, checkSuperseded, checkSuppliedKey } from "./installed-set.js";
-import { recordIssued } from "./issued-members.js";
-import { verdictOn, type Requirement, missingNames } from "./judge.js";
-import { readableCertificates } from "./leaf-certificate.js";
-import { certifyMember, issueMember } from "./member-leaves.js";
-import { certificatesIn, alternativeNames, joinPem } from "./pem.js";
-import { throwAny } from "./problems.js";
-import { dialled, memberProfiles, peerProfile, serverProfile, type Profile } from "./profile.js";
-import { revokedSerials } from "./revocation-record.js";
-import { publishSet, readLive, type SetFiles } from "./sets.js";
-import { keysDigest, keysFit, memberFilesOf, memberTrust } from "./trust-files.js";
+import { QuorateError, invariant } from "../../base/errors/errors.ts";
+import type { MemberSpec, SuppliedPair } from "../../cluster-file/spec.ts";
+import { adoptedNames } from "./adopted-names.ts";
+import type { Authority, CertificateCheck, InstalledSet, MemberIssuer, MemberTrust } from "./authority.ts";
+import { nowOf, type Ca } from "./ca.ts";
+import type { TrustContext } from "./ca-succession.ts";
+import { checkLeaf, memberNeeds } from "./check-given.ts";
+import { checkAlgorithm, checkContent, checkSuperseded, checkSuppliedKey } from "./installed-set.ts";
+import { recordIssued } from "./issued-members.ts";
+import { verdictOn, type Requirement, missingNames } from "./judge.ts";
+import { readableCertificates } from "./leaf-certificate.ts";
+import { certifyMember, issueMember } from "./member-leaves.ts";
+import { certificatesIn, alternativeNames, joinPem } from "./pem.ts";
+import { throwAny } from "./problems.ts";
+import { dialled, memberProfiles, peerProfile, serverProfile, type Profile } from "./profile.ts";
+import { revokedSerials } from "./revocation-record.ts";
+import { publishSet, readLive, type SetFiles } from "./sets.ts";
+import { keysDigest, keysFit, memberFilesOf, memberTrust } from "./trust-files.ts";
 import { type KeyObject } from "node:crypto";
-import { chainTo } from "./chain.js";
-import { readCertificateFile } from "./supplied-pem.js";
-import { parseCertificate } from "../../base/tls/parse.js";
+import { chainTo } from "./chain.ts";
+import { readCertificateFile } from "./supplied-pem.ts";
+import { parseCertificate } from "../../base/tls/parse.ts";
 
 type MemberPart = Pick<Authority, "stored" | "issue" | "sign" | "judge" | "renew" | "peerNames">;
 
@@ -143,7 +143,7 @@ export function memberSets(context: TrustContext): MemberPart & NextSets {
     peerNames: (name) => profilesOf(memberOf(name))[1].names,
     sign: async (name, requests, trustedCas, issuer) => {
       const profiles = profilesOf(signedMember(name));
-      const { readRequest } = await import("./requests.js");
+      const { readRequest } = await import("./requests.ts");
       const keys = await Promise.all([
         readRequest(requests.server, `the server request of ${name}`),
         readRequest(requests.peer, `the peer request of ${name}`),

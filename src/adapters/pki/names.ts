@@ -1,5 +1,5 @@
 /** The common names in a cluster's certificates. This file imports only types, because the planner uses it too. */
-import type { Spec } from "../../cluster-file/spec.js";
+import type { Spec } from "../../cluster-file/spec.ts";
 
 /**
  * The CN that all peer certificates of a cluster share and no client certificate has; etcd checks it with

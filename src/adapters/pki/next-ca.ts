@@ -1,15 +1,15 @@
 /** Creates a new own CA to replace the present one: `quorate certs rotate-ca`. */
 import { join } from "node:path";
-import { byHand, onlyIf, otherwise, quorate, repeating } from "../../base/errors/advice.js";
-import { QuorateError, ifQuorateError, invariant } from "../../base/errors/errors.js";
-import type { Spec, SuppliedPair } from "../../cluster-file/spec.js";
-import type { TrustAnchors } from "./authority.js";
-import type { AuthorityOptions } from "./ca.js";
-import { endorse, type Endorsement } from "./endorsement.js";
-import { pkiFolder } from "./files.js";
-import { successionOf } from "./open-authority.js";
-import { caFiles, keyAbsent, ownCa, ownCaCount } from "./own-ca.js";
-import { ownPerson } from "./person.js";
+import { byHand, onlyIf, otherwise, quorate, repeating } from "../../base/errors/advice.ts";
+import { QuorateError, ifQuorateError, invariant } from "../../base/errors/errors.ts";
+import type { Spec, SuppliedPair } from "../../cluster-file/spec.ts";
+import type { TrustAnchors } from "./authority.ts";
+import type { AuthorityOptions } from "./ca.ts";
+import { endorse, type Endorsement } from "./endorsement.ts";
+import { pkiFolder } from "./files.ts";
+import { successionOf } from "./open-authority.ts";
+import { caFiles, keyAbsent, ownCa, ownCaCount } from "./own-ca.ts";
+import { ownPerson } from "./person.ts";
 
 const hasExpired = ({ desired, expired }: TrustAnchors): boolean =>
   desired.some((root) => expired?.[root] !== undefined);

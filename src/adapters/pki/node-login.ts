@@ -4,18 +4,18 @@
  */
 import { stat, utimes } from "node:fs/promises";
 import { join } from "node:path";
-import { QuorateError } from "../../base/errors/errors.js";
-import { again, byHand } from "../../base/errors/advice.js";
-import { ifThere } from "../../base/files/if-there.js";
-import { makeRecordsFolder } from "../../base/files/durable-file.js";
-import { nodeLoginFiles, nodeLoginFolder } from "../../cluster-file/kubeadm.js";
-import type { Spec } from "../../cluster-file/spec.js";
-import { ways } from "../../platforms/kubeadm/ways.js";
-import type { ClientIdentity } from "./authority.js";
-import { sealed } from "./client-identity.js";
-import { certificatesIn, validityOf } from "./pem.js";
-import { publishSet, readLive } from "./sets.js";
-import { shareLeft, type Validity } from "./validity.js";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { again, byHand } from "../../base/errors/advice.ts";
+import { ifThere } from "../../base/files/if-there.ts";
+import { makeRecordsFolder } from "../../base/files/durable-file.ts";
+import { nodeLoginFiles, nodeLoginFolder } from "../../cluster-file/kubeadm.ts";
+import type { Spec } from "../../cluster-file/spec.ts";
+import { ways } from "../../platforms/kubeadm/ways.ts";
+import type { ClientIdentity } from "./authority.ts";
+import { sealed } from "./client-identity.ts";
+import { certificatesIn, validityOf } from "./pem.ts";
+import { publishSet, readLive } from "./sets.ts";
+import { shareLeft, type Validity } from "./validity.ts";
 
 /** PEM texts. */
 export type NodeLogin = Readonly<Record<"ca" | "cert" | "key", string>>;

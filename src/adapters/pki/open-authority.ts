@@ -1,20 +1,20 @@
-import { invariant, QuorateError } from "../../base/errors/errors.js";
-import { memberNamed, type Spec, type TlsSpec } from "../../cluster-file/spec.js";
-import { adoptedNames, recordAdoptedNames } from "./adopted-names.js";
-import type { Authority, TrustMemory } from "./authority.js";
-import type { AuthorityOptions, Ca } from "./ca.js";
-import { succession, type Succession, type TrustContext } from "./ca-succession.js";
-import { clientIdentity } from "./client-identity.js";
-import { asHeld, suppliedCa } from "./supplied.js";
-import { memberSets } from "./member-sets.js";
-import { ownCa } from "./own-ca.js";
-import { ownCertificate } from "./own-certificate.js";
-import { pkiFolder } from "./files.js";
-import { rootsIn } from "./pem.js";
-import { revocations } from "./revocations.js";
-import { proveListeners } from "./prove-listeners.js";
-import { removeStrayKeys, strayKeysWarning } from "./stray-keys.js";
-import { handshakeFacts } from "./handshake-facts.js";
+import { invariant, QuorateError } from "../../base/errors/errors.ts";
+import { memberNamed, type Spec, type TlsSpec } from "../../cluster-file/spec.ts";
+import { adoptedNames, recordAdoptedNames } from "./adopted-names.ts";
+import type { Authority, TrustMemory } from "./authority.ts";
+import type { AuthorityOptions, Ca } from "./ca.ts";
+import { succession, type Succession, type TrustContext } from "./ca-succession.ts";
+import { clientIdentity } from "./client-identity.ts";
+import { asHeld, suppliedCa } from "./supplied.ts";
+import { memberSets } from "./member-sets.ts";
+import { ownCa } from "./own-ca.ts";
+import { ownCertificate } from "./own-certificate.ts";
+import { pkiFolder } from "./files.ts";
+import { rootsIn } from "./pem.ts";
+import { revocations } from "./revocations.ts";
+import { proveListeners } from "./prove-listeners.ts";
+import { removeStrayKeys, strayKeysWarning } from "./stray-keys.ts";
+import { handshakeFacts } from "./handshake-facts.ts";
 
 /** The CA that the cluster file specifies. Writes nothing. */
 export const caOf = (spec: Spec, tls: TlsSpec, options: AuthorityOptions): Ca =>

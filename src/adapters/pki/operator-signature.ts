@@ -1,17 +1,17 @@
 /** Signs the shared records as an operator, and checks that an operator has signed them. */
 import { sign, verify, type KeyObject, type X509Certificate } from "node:crypto";
 import { join } from "node:path";
-import { textNow } from "../../base/files/if-there.js";
-import type { Spec } from "../../cluster-file/spec.js";
-import type { ClientIdentity } from "./authority.js";
-import { chainTo } from "./chain.js";
-import { isEncrypted } from "./encrypted-key.js";
-import { pkiFolder } from "./files.js";
-import { dateFaults } from "./judge.js";
-import { plainKey, withStandardLabel } from "./key-file.js";
-import { readableCertificates } from "./leaf-certificate.js";
-import { isOperatorCertificate } from "./operator-certificate.js";
-import { caFiles, ownCaCount } from "./own-ca.js";
+import { textNow } from "../../base/files/if-there.ts";
+import type { Spec } from "../../cluster-file/spec.ts";
+import type { ClientIdentity } from "./authority.ts";
+import { chainTo } from "./chain.ts";
+import { isEncrypted } from "./encrypted-key.ts";
+import { pkiFolder } from "./files.ts";
+import { dateFaults } from "./judge.ts";
+import { plainKey, withStandardLabel } from "./key-file.ts";
+import { readableCertificates } from "./leaf-certificate.ts";
+import { isOperatorCertificate } from "./operator-certificate.ts";
+import { caFiles, ownCaCount } from "./own-ca.ts";
 
 export interface Signature {
   /** The certificate, and those between it and the CA, in PEM. */

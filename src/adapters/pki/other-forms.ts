@@ -1,8 +1,8 @@
 /** Recognizes certificates and keys that are not PEM. etcd and its clients read only PEM, so these are refused. */
 import { createPrivateKey, X509Certificate } from "node:crypto";
-import { adviceWord } from "../../base/errors/advice.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import { binary, isBinary } from "../../base/files/user-text.js";
+import { adviceWord } from "../../base/errors/advice.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { binary, isBinary } from "../../base/files/user-text.ts";
 
 interface OtherForm {
   readonly name: string;

@@ -2,20 +2,20 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { createPublicKey, type KeyObject } from "node:crypto";
-import { QuorateError } from "../../base/errors/errors.js";
-import type { Spec, TlsSpec } from "../../cluster-file/spec.js";
-import { demandRightClock, nowOf, signerOf, untilFailure, type AuthorityOptions, type Ca, type Signer } from "./ca.js";
-import { encryptKey } from "./encrypted-key.js";
-import { sweep } from "../../base/files/durable-file.js";
-import { makeFolder, readIfThere, writeOnce } from "./files.js";
-import { caKey, demandPrivate } from "./key-file.js";
-import { keyPem, makeKey, signingKey } from "./keys.js";
-import { x509 } from "./library.js";
-import { caCommonName } from "./names.js";
-import { revealed } from "./secret.js";
-import { readCertificateFile } from "./supplied-pem.js";
-import { demandWithin, validityFor } from "./validity.js";
-import { makeCa } from "./certificate.js";
+import { QuorateError } from "../../base/errors/errors.ts";
+import type { Spec, TlsSpec } from "../../cluster-file/spec.ts";
+import { demandRightClock, nowOf, signerOf, untilFailure, type AuthorityOptions, type Ca, type Signer } from "./ca.ts";
+import { encryptKey } from "./encrypted-key.ts";
+import { sweep } from "../../base/files/durable-file.ts";
+import { makeFolder, readIfThere, writeOnce } from "./files.ts";
+import { caKey, demandPrivate } from "./key-file.ts";
+import { keyPem, makeKey, signingKey } from "./keys.ts";
+import { x509 } from "./library.ts";
+import { caCommonName } from "./names.ts";
+import { revealed } from "./secret.ts";
+import { readCertificateFile } from "./supplied-pem.ts";
+import { demandWithin, validityFor } from "./validity.ts";
+import { makeCa } from "./certificate.ts";
 
 /** The number of own CAs that were created. The first is ca.pem, the next ca-2.pem. */
 export function ownCaCount(folder: string): number {

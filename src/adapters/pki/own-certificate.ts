@@ -1,13 +1,13 @@
 /** What the records say about the certificate with which this machine connects. */
-import { certificatesInPem } from "../../base/tls/parse.js";
-import type { OwnCertificate } from "../../base/tls/own-certificate.js";
-import { nowOf } from "./ca.js";
-import type { TrustContext } from "./ca-succession.js";
-import { commonNameOf, validityOf } from "./pem.js";
-import { ownCertificateIn, personOf } from "./person.js";
-import { readRevocations } from "./revocation-record.js";
-import { shareLeft } from "./validity.js";
-import { rootCommonName } from "./names.js";
+import { certificatesInPem } from "../../base/tls/parse.ts";
+import type { OwnCertificate } from "../../base/tls/own-certificate.ts";
+import { nowOf } from "./ca.ts";
+import type { TrustContext } from "./ca-succession.ts";
+import { commonNameOf, validityOf } from "./pem.ts";
+import { ownCertificateIn, personOf } from "./person.ts";
+import { readRevocations } from "./revocation-record.ts";
+import { shareLeft } from "./validity.ts";
+import { rootCommonName } from "./names.ts";
 
 /** @returns undefined unless quorate has issued it for itself: a supplied or a borrowed one has other remedies */
 export function ownCertificate({ spec, tls, cas, folder, options }: TrustContext): OwnCertificate | undefined {

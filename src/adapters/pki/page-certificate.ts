@@ -1,7 +1,7 @@
 /** A server certificate for the page of `quorate serve`. No cluster trusts its CA. */
-import { makeCa, makeLeaf } from "./certificate.js";
-import { keyPem, makeKey, signingKey } from "./keys.js";
-import { validityFor } from "./validity.js";
+import { makeCa, makeLeaf } from "./certificate.ts";
+import { keyPem, makeKey, signingKey } from "./keys.ts";
+import { validityFor } from "./validity.ts";
 
 /** The longest lifetime that Apple's systems accept, less the time by which certificates are back-dated. */
 const days = 824;

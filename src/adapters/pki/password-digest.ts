@@ -1,7 +1,7 @@
 /** A salted digest shows whether a password has changed, and does not reveal it. */
 import { randomBytes, timingSafeEqual } from "node:crypto";
-import { derive } from "./encrypted-key.js";
-import type { PasswordDigest } from "./passwords.js";
+import { derive } from "./encrypted-key.ts";
+import type { PasswordDigest } from "./passwords.ts";
 
 export async function digestPassword(password: string): Promise<PasswordDigest> {
   const salt = randomBytes(16).toString("hex");

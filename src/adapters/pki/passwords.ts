@@ -1,5 +1,5 @@
-import type { AuthSwitch, SeenSwitch } from "./auth-switch.js";
-import type { SeenUsers, UserChanges } from "./user-changes.js";
+import type { AuthSwitch, SeenSwitch } from "./auth-switch.ts";
+import type { SeenUsers, UserChanges } from "./user-changes.ts";
 
 /** A value that cannot be printed; see secret.ts. */
 export interface Hidden {

@@ -1,7 +1,7 @@
 /** What quorate presents at a peer port, and whom it trusts there. Pure. */
-import type { Spec } from "../../cluster-file/spec.js";
-import type { Authority, ClientIdentity } from "./authority.js";
-import { allowedPeerName } from "./names.js";
+import type { Spec } from "../../cluster-file/spec.ts";
+import type { Authority, ClientIdentity } from "./authority.ts";
+import { allowedPeerName } from "./names.ts";
 
 export interface PeerDialler extends Pick<ClientIdentity, "ca" | "cert" | "key"> {
   /** The peer ports are meant to refuse this certificate. */

@@ -1,15 +1,15 @@
 /** The certificate with which quorate checks peer listeners that have a CA of their own. */
 import { join } from "node:path";
-import type { ClientIdentity } from "./authority.js";
-import { nowOf, readSkews, type Ca } from "./ca.js";
-import type { TrustContext } from "./ca-succession.js";
-import { clockFault } from "../../base/tls/clock-skew.js";
-import { dateFaults, verdictOn } from "./judge.js";
-import { issueSet } from "./leaf.js";
-import { certificatesIn } from "./pem.js";
-import { probeProfile } from "./profile.js";
-import { revokedSerials } from "./revocation-record.js";
-import { publishSet, readLive, type SetFiles } from "./sets.js";
+import type { ClientIdentity } from "./authority.ts";
+import { nowOf, readSkews, type Ca } from "./ca.ts";
+import type { TrustContext } from "./ca-succession.ts";
+import { clockFault } from "../../base/tls/clock-skew.ts";
+import { dateFaults, verdictOn } from "./judge.ts";
+import { issueSet } from "./leaf.ts";
+import { certificatesIn } from "./pem.ts";
+import { probeProfile } from "./profile.ts";
+import { revokedSerials } from "./revocation-record.ts";
+import { publishSet, readLive, type SetFiles } from "./sets.ts";
 
 type Probe = ClientIdentity["probe"];
 

@@ -1,8 +1,8 @@
 /** Reads PEM with Node's built-in functions, which are fast enough for every run. */
 import type { X509Certificate } from "node:crypto";
 import { isIPv6 } from "node:net";
-import { QuorateError } from "../../base/errors/errors.js";
-import { parseCertificate } from "../../base/tls/parse.js";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { parseCertificate } from "../../base/tls/parse.ts";
 
 const block = /-----BEGIN (?:X509 |TRUSTED )?CERTIFICATE-----[^-]*-----END (?:X509 |TRUSTED )?CERTIFICATE-----/g;
 

@@ -4,13 +4,13 @@
  */
 import type { X509Certificate } from "node:crypto";
 import { join } from "node:path";
-import { textNow } from "../../base/files/if-there.js";
-import { certificatesInPem } from "../../base/tls/parse.js";
-import type { Spec } from "../../cluster-file/spec.js";
-import type { Person } from "./authority.js";
-import { pkiFolder } from "./files.js";
-import { isOperatorCertificate } from "./operator-certificate.js";
-import { rootProfile, type Profile } from "./profile.js";
+import { textNow } from "../../base/files/if-there.ts";
+import { certificatesInPem } from "../../base/tls/parse.ts";
+import type { Spec } from "../../cluster-file/spec.ts";
+import type { Person } from "./authority.ts";
+import { pkiFolder } from "./files.ts";
+import { isOperatorCertificate } from "./operator-certificate.ts";
+import { rootProfile, type Profile } from "./profile.ts";
 
 const titles = { plain: "operator", withCaKey: "operator with CA key" } as const;
 

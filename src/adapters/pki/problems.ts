@@ -1,4 +1,4 @@
-import { QuorateError, QuorateErrors } from "../../base/errors/errors.js";
+import { QuorateError, QuorateErrors } from "../../base/errors/errors.ts";
 
 /** Throw the problems, if there are any: a single one as itself, several as QuorateErrors. */
 export function throwAny(problems: readonly QuorateError[]): void {

@@ -1,9 +1,9 @@
 /** The subject, usages and names of each kind of certificate, derived from the cluster file alone. */
 import { isIP } from "node:net";
-import { isAnyAddress, isLoopback } from "../../cluster-file/address.js";
-import type { Endpoint, MemberSpec, Spec } from "../../cluster-file/spec.js";
-import { peerNameOf, rootCommonName } from "./names.js";
-import type { Usage } from "../../base/tls/certificate.js";
+import { isAnyAddress, isLoopback } from "../../cluster-file/address.ts";
+import type { Endpoint, MemberSpec, Spec } from "../../cluster-file/spec.ts";
+import { peerNameOf, rootCommonName } from "./names.ts";
+import type { Usage } from "../../base/tls/certificate.ts";
 
 export interface Profile {
   readonly commonName: string;

@@ -1,15 +1,15 @@
 /** Checks listeners by TLS handshakes, before later steps of a CA rotation depend on them. */
 import { request } from "node:https";
 import type { TLSSocket } from "node:tls";
-import { withStandIns } from "../../base/tls/stand-ins.js";
-import { chainsAsInGo } from "../../base/tls/trust.js";
-import type { Authority, ClientIdentity, Listener } from "./authority.js";
-import type { AuthorityOptions } from "./ca.js";
-import type { TrustContext } from "./ca-succession.js";
-import { issueSet } from "./leaf.js";
-import { probeProfile, rootProfile } from "./profile.js";
-import { servedCertificate, type Dialler } from "./served.js";
-import { mayRefuseProbe } from "./names.js";
+import { withStandIns } from "../../base/tls/stand-ins.ts";
+import { chainsAsInGo } from "../../base/tls/trust.ts";
+import type { Authority, ClientIdentity, Listener } from "./authority.ts";
+import type { AuthorityOptions } from "./ca.ts";
+import type { TrustContext } from "./ca-succession.ts";
+import { issueSet } from "./leaf.ts";
+import { probeProfile, rootProfile } from "./profile.ts";
+import { servedCertificate, type Dialler } from "./served.ts";
+import { mayRefuseProbe } from "./names.ts";
 
 /** Milliseconds for one handshake and one answer. */
 const timeoutMs = 5_000;

@@ -1,7 +1,7 @@
 /** Reads a CRL that quorate has not written, for the rule of new connections. */
-import { unreadCrlForm } from "../../base/tls/crl-form.js";
-import type { Crl } from "../../base/tls/side.js";
-import { x509 } from "./library.js";
+import { unreadCrlForm } from "../../base/tls/crl-form.ts";
+import type { Crl } from "../../base/tls/side.ts";
+import { x509 } from "./library.ts";
 
 /** The first byte of a CRL in DER. */
 const sequenceTag = 0x30;

@@ -1,8 +1,8 @@
 /** Reads certificate signing requests, for keys that stay on the host where they were generated. */
 import { createPublicKey, webcrypto, type KeyObject } from "node:crypto";
-import { QuorateError } from "../../base/errors/errors.js";
-import { describeKey, isWeak } from "./keys.js";
-import { x509 } from "./library.js";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { describeKey, isWeak } from "./keys.ts";
+import { x509 } from "./library.ts";
 
 /**
  * The public key in a PEM request. The request's own signature is verified, so the sender has the private key. Names

@@ -1,10 +1,10 @@
 /** Restores the authority's files from those on the hosts, after the operator's records were lost. */
 import { join } from "node:path";
-import { invariant } from "../../base/errors/errors.js";
-import type { Spec } from "../../cluster-file/spec.js";
-import { makeFolder, pkiFolder, writeOnce } from "./files.js";
-import { publishSet, type SetFiles } from "./sets.js";
-import { withoutStrayContent } from "./supplied-pem.js";
+import { invariant } from "../../base/errors/errors.ts";
+import type { Spec } from "../../cluster-file/spec.ts";
+import { makeFolder, pkiFolder, writeOnce } from "./files.ts";
+import { publishSet, type SetFiles } from "./sets.ts";
+import { withoutStrayContent } from "./supplied-pem.ts";
 
 /**
  * Write the files to `pki`, which must be empty. The CA's key is lost, so quorate uses the first member's certificate

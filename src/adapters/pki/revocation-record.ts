@@ -1,6 +1,6 @@
 /** The operator's record of revoked certificates: `pki/revoked.json`, replaced as a whole. */
-import { readRecord, writeRecord } from "./files.js";
-import type { Reason, RevokedCertificate } from "./authority.js";
+import { readRecord, writeRecord } from "./files.ts";
+import type { Reason, RevokedCertificate } from "./authority.ts";
 
 export type { Reason, RevokedCertificate };
 

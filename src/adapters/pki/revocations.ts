@@ -5,16 +5,16 @@
  */
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
-import { sha256Of } from "../../base/files/digest.js";
-import { replaceFile } from "../../base/files/durable-file.js";
-import { ifThere } from "../../base/files/if-there.js";
-import type { Spec } from "../../cluster-file/spec.js";
-import type { Authority, CrlCheck } from "./authority.js";
-import { nowOf, readSkews, type Ca } from "./ca.js";
-import type { TrustContext } from "./ca-succession.js";
-import { makeFolder } from "./files.js";
-import { commonClockFault, demandNoClockFault } from "../../base/tls/clock-skew.js";
-import { certificatesIn, fingerprintOf, rootsIn } from "./pem.js";
+import { sha256Of } from "../../base/files/digest.ts";
+import { replaceFile } from "../../base/files/durable-file.ts";
+import { ifThere } from "../../base/files/if-there.ts";
+import type { Spec } from "../../cluster-file/spec.ts";
+import type { Authority, CrlCheck } from "./authority.ts";
+import { nowOf, readSkews, type Ca } from "./ca.ts";
+import type { TrustContext } from "./ca-succession.ts";
+import { makeFolder } from "./files.ts";
+import { commonClockFault, demandNoClockFault } from "../../base/tls/clock-skew.ts";
+import { certificatesIn, fingerprintOf, rootsIn } from "./pem.ts";
 import {
   readRevocations,
   reasonCodes,
@@ -23,12 +23,12 @@ import {
   type ListRecord,
   type RevokedCertificate,
   type Reason,
-} from "./revocation-record.js";
-import { backDatedMilliseconds, shareLeft } from "./validity.js";
+} from "./revocation-record.ts";
+import { backDatedMilliseconds, shareLeft } from "./validity.ts";
 import { webcrypto } from "node:crypto";
-import { authorityKey } from "./certificate.js";
-import { integer } from "./encrypted-key.js";
-import { x509 } from "./library.js";
+import { authorityKey } from "./certificate.ts";
+import { integer } from "./encrypted-key.ts";
+import { x509 } from "./library.ts";
 
 /** Days until a CRL expires. Members get a new one when less than the share `renew-at` of this time is left. */
 const listDays = 90;

@@ -1,26 +1,26 @@
 /** Revokes certificates: `quorate certs revoke`. This only changes the records; the next `up` updates the members. */
 import type { X509Certificate } from "node:crypto";
-import { byHand, quorate, onlyIf } from "../../base/errors/advice.js";
-import { QuorateError, invariant } from "../../base/errors/errors.js";
-import type { Remedy } from "../../base/errors/remedy.js";
-import { sha256Of } from "../../base/files/digest.js";
-import type { Spec, TlsSpec } from "../../cluster-file/spec.js";
-import { demandRightClock, nowOf, readSkews, type AuthorityOptions } from "./ca.js";
-import { issuedClients } from "./issued-clients.js";
-import { issuedMembers } from "./issued-members.js";
-import { pkiFolder } from "./files.js";
-import { commonClockFault, demandNoClockFault } from "../../base/tls/clock-skew.js";
-import { successionOf } from "./open-authority.js";
-import { isOperatorCertificate } from "./operator-certificate.js";
-import { certificatesIn, validityOf } from "./pem.js";
+import { byHand, quorate, onlyIf } from "../../base/errors/advice.ts";
+import { QuorateError, invariant } from "../../base/errors/errors.ts";
+import type { Remedy } from "../../base/errors/remedy.ts";
+import { sha256Of } from "../../base/files/digest.ts";
+import type { Spec, TlsSpec } from "../../cluster-file/spec.ts";
+import { demandRightClock, nowOf, readSkews, type AuthorityOptions } from "./ca.ts";
+import { issuedClients } from "./issued-clients.ts";
+import { issuedMembers } from "./issued-members.ts";
+import { pkiFolder } from "./files.ts";
+import { commonClockFault, demandNoClockFault } from "../../base/tls/clock-skew.ts";
+import { successionOf } from "./open-authority.ts";
+import { isOperatorCertificate } from "./operator-certificate.ts";
+import { certificatesIn, validityOf } from "./pem.ts";
 import {
   readRevocations,
   unknownName,
   writeRevocations,
   type Reason,
   type RevokedCertificate,
-} from "./revocation-record.js";
-import { hasListOfItsOwn } from "./revocations.js";
+} from "./revocation-record.ts";
+import { hasListOfItsOwn } from "./revocations.ts";
 
 /** A certificate that quorate knows, with its name. */
 export interface Known {

@@ -1,4 +1,4 @@
-import { Secret } from "../../base/errors/secret.js";
+import { Secret } from "../../base/errors/secret.ts";
 
 export { Secret };
 

@@ -2,10 +2,10 @@
 import { once } from "node:events";
 import { isIP } from "node:net";
 import { connect, type DetailedPeerCertificate } from "node:tls";
-import { dialTarget } from "../../cluster-file/route.js";
-import { isRefusalOfCertificate } from "../../base/tls/alerts.js";
-import { chainOf, learnStandIns, withStandIns } from "../../base/tls/stand-ins.js";
-import { chainsAsInGo } from "../../base/tls/trust.js";
+import { dialTarget } from "../../cluster-file/route.ts";
+import { isRefusalOfCertificate } from "../../base/tls/alerts.ts";
+import { chainOf, learnStandIns, withStandIns } from "../../base/tls/stand-ins.ts";
+import { chainsAsInGo } from "../../base/tls/trust.ts";
 
 export interface Served {
   /** PEM, leaf first: what the listener sent, completed with `ca` if that issued it. Empty without TLS. */

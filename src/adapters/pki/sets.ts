@@ -6,9 +6,9 @@
 import { createHash } from "node:crypto";
 import { readlink, rename, rm, symlink } from "node:fs/promises";
 import { basename, dirname, join } from "node:path";
-import { temporaryName, sweep, syncFolder, writeNew } from "../../base/files/durable-file.js";
-import { hasCode, makeFolder, readIfThere } from "./files.js";
-import { withoutStrayContent } from "./supplied-pem.js";
+import { temporaryName, sweep, syncFolder, writeNew } from "../../base/files/durable-file.ts";
+import { hasCode, makeFolder, readIfThere } from "./files.ts";
+import { withoutStrayContent } from "./supplied-pem.ts";
 
 /** File name → content. */
 export type SetFiles = Readonly<Record<string, string>>;

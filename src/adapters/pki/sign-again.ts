@@ -1,10 +1,10 @@
 /** Signs a certificate again that somebody else has issued. Its private key is not needed. */
 import type { KeyObject, X509Certificate } from "node:crypto";
-import { signed, spkiOf } from "./certificate.js";
-import { keyPem, makeKey, type SigningKey } from "./keys.js";
-import { x509 } from "./library.js";
-import { Secret } from "./secret.js";
-import { validityFor, type Validity } from "./validity.js";
+import { signed, spkiOf } from "./certificate.ts";
+import { keyPem, makeKey, type SigningKey } from "./keys.ts";
+import { x509 } from "./library.ts";
+import { Secret } from "./secret.ts";
+import { validityFor, type Validity } from "./validity.ts";
 
 /** Only the dates, the serial and the signature are new. @returns PEM */
 export async function signAgain(

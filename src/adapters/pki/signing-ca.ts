@@ -1,9 +1,9 @@
 /** Checks a supplied CA before a cluster file names it. */
-import { QuorateError } from "../../base/errors/errors.js";
-import type { SuppliedPair } from "../../cluster-file/spec.js";
-import { checkCa } from "./check-given.js";
-import { isEncrypted } from "./encrypted-key.js";
-import { demandPrivate, plainKey, readKeyFile } from "./key-file.js";
+import { QuorateError } from "../../base/errors/errors.ts";
+import type { SuppliedPair } from "../../cluster-file/spec.ts";
+import { checkCa } from "./check-given.ts";
+import { isEncrypted } from "./encrypted-key.ts";
+import { demandPrivate, plainKey, readKeyFile } from "./key-file.ts";
 
 /**
  * An encrypted key is not compared with the certificate: its passphrase is asked for only when it signs.

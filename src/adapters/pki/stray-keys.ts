@@ -1,10 +1,10 @@
 /** Earlier releases copied supplied certificate files into the records as they were, with any key that was in them. */
 import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
-import { ifThere } from "../../base/files/if-there.js";
-import { readRecord, writeRecord } from "./files.js";
-import { isCertificate, replaceSet } from "./sets.js";
-import { countKeys, withoutStrayContent } from "./supplied-pem.js";
+import { ifThere } from "../../base/files/if-there.ts";
+import { readRecord, writeRecord } from "./files.ts";
+import { isCertificate, replaceSet } from "./sets.ts";
+import { countKeys, withoutStrayContent } from "./supplied-pem.ts";
 
 /**
  * Take private keys out of the certificate files that quorate has stored. A killed run is completed by the next.

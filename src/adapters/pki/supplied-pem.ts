@@ -2,11 +2,11 @@
  * The only way in for PEM that quorate did not write. It is parsed and written anew, so that nothing else in the file
  * travels with it: a key beside a certificate, a second key, or a byte order mark, which etcd cannot read.
  */
-import { QuorateError } from "../../base/errors/errors.js";
-import { mebibyte, readBounded, whyUnreadable } from "../../base/files/bounded-file.js";
-import { lenientText, withLineFeeds } from "../../base/files/user-text.js";
-import { refuseOtherForm } from "./other-forms.js";
-import { joinPem } from "./pem.js";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { mebibyte, readBounded, whyUnreadable } from "../../base/files/bounded-file.ts";
+import { lenientText, withLineFeeds } from "../../base/files/user-text.ts";
+import { refuseOtherForm } from "./other-forms.ts";
+import { joinPem } from "./pem.ts";
 
 /** In bytes. A bundle of all public roots has a quarter of a MiB. */
 export const largestPemFile: number = 16 * mebibyte;

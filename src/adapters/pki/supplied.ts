@@ -1,15 +1,15 @@
 /** The CA, certificates and keys that the operator supplies. quorate never writes to their files. */
 import type { KeyObject, X509Certificate } from "node:crypto";
 import { existsSync } from "node:fs";
-import { nowOf, signerOf, untilFailure, type AuthorityOptions, type Ca, type Signer } from "./ca.js";
-import { checkCa, checkLeaf, clientNeeds, memberNeeds } from "./check-given.js";
-import { caKey, demandPrivate, readKeyFile } from "./key-file.js";
-import { keyAbsent } from "./own-ca.js";
-import { ownPerson } from "./person.js";
-import { throwAny, collect } from "./problems.js";
-import { readCertificateFile } from "./supplied-pem.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import type { Spec, TlsSpec } from "../../cluster-file/spec.js";
+import { nowOf, signerOf, untilFailure, type AuthorityOptions, type Ca, type Signer } from "./ca.ts";
+import { checkCa, checkLeaf, clientNeeds, memberNeeds } from "./check-given.ts";
+import { caKey, demandPrivate, readKeyFile } from "./key-file.ts";
+import { keyAbsent } from "./own-ca.ts";
+import { ownPerson } from "./person.ts";
+import { throwAny, collect } from "./problems.ts";
+import { readCertificateFile } from "./supplied-pem.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import type { Spec, TlsSpec } from "../../cluster-file/spec.ts";
 
 export async function openCaKey(path: string, options: AuthorityOptions): Promise<KeyObject> {
   await demandPrivate(path, "ca");

@@ -1,11 +1,11 @@
 import { createHash } from "node:crypto";
 import { LRUCache } from "lru-cache";
-import { sha256Of } from "../../base/files/digest.js";
-import type { TlsSpec } from "../../cluster-file/spec.js";
-import type { MemberTrust, TrustFile } from "./authority.js";
-import { plainKey } from "./key-file.js";
-import type { SetFiles } from "./sets.js";
-import { parseCertificate } from "../../base/tls/parse.js";
+import { sha256Of } from "../../base/files/digest.ts";
+import type { TlsSpec } from "../../cluster-file/spec.ts";
+import type { MemberTrust, TrustFile } from "./authority.ts";
+import { plainKey } from "./key-file.ts";
+import type { SetFiles } from "./sets.ts";
+import { parseCertificate } from "../../base/tls/parse.ts";
 
 /** The files of a member's set. */
 export const memberFiles = ["ca.pem", "server.pem", "server-key.pem", "peer.pem", "peer-key.pem"] as const;

@@ -2,19 +2,19 @@
  * Passwords of etcd's users, read from the sources that the cluster file names. For the password applied last, only a
  * salted digest is kept: it shows whether the source has changed, and does not reveal the password.
  */
-import { QuorateError } from "../../base/errors/errors.js";
-import { whyUnreadable } from "../../base/files/bounded-file.js";
-import { readSecretLine, type SecretLine } from "../../base/files/secret-file.js";
-import type { PasswordSource } from "../../cluster-file/auth-spec.js";
-import type { Spec } from "../../cluster-file/spec.js";
-import { isNewSwitch } from "./auth-switch.js";
-import type { Hidden, Passwords } from "./passwords.js";
-import { digestPassword, matchesDigest } from "./password-digest.js";
-import { discardPassword, generatePassword, storedPassword, storePassword } from "./generated-passwords.js";
-import { ownPerson } from "./person.js";
-import { Secret } from "./secret.js";
-import { settledChanges, timeAfter, type UserChange, type UserChanges } from "./user-changes.js";
-import { readUserRecords, writeUserRecords, type Applied, type UserRecords } from "./user-records.js";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { whyUnreadable } from "../../base/files/bounded-file.ts";
+import { readSecretLine, type SecretLine } from "../../base/files/secret-file.ts";
+import type { PasswordSource } from "../../cluster-file/auth-spec.ts";
+import type { Spec } from "../../cluster-file/spec.ts";
+import { isNewSwitch } from "./auth-switch.ts";
+import type { Hidden, Passwords } from "./passwords.ts";
+import { digestPassword, matchesDigest } from "./password-digest.ts";
+import { discardPassword, generatePassword, storedPassword, storePassword } from "./generated-passwords.ts";
+import { ownPerson } from "./person.ts";
+import { Secret } from "./secret.ts";
+import { settledChanges, timeAfter, type UserChange, type UserChanges } from "./user-changes.ts";
+import { readUserRecords, writeUserRecords, type Applied, type UserRecords } from "./user-records.ts";
 
 export interface PasswordOptions {
   /** Prompts for a password, at most once for each user. */

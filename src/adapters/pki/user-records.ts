@@ -1,12 +1,12 @@
 /** `users.json` in the records: the passwords that this machine has applied, and every machine's changes of users. */
 import { join } from "node:path";
-import { makeRecordsFolder } from "../../base/files/durable-file.js";
-import { readRecordFile } from "../../base/files/record-file.js";
-import type { Spec } from "../../cluster-file/spec.js";
-import { parseSwitch, type AuthSwitch } from "./auth-switch.js";
-import { writeRecord } from "./files.js";
-import type { PasswordDigest } from "./passwords.js";
-import { parseChanges, storedChanges, type UserChange, type UserChanges } from "./user-changes.js";
+import { makeRecordsFolder } from "../../base/files/durable-file.ts";
+import { readRecordFile } from "../../base/files/record-file.ts";
+import type { Spec } from "../../cluster-file/spec.ts";
+import { parseSwitch, type AuthSwitch } from "./auth-switch.ts";
+import { writeRecord } from "./files.ts";
+import type { PasswordDigest } from "./passwords.ts";
+import { parseChanges, storedChanges, type UserChange, type UserChanges } from "./user-changes.ts";
 
 /** "none": the user was created or updated without a password. `passwordAt` is that of the change that has set it. */
 export type Applied = "none" | (PasswordDigest & Pick<UserChange, "passwordAt">);

@@ -1,6 +1,6 @@
 /** Lifetimes of certificates. */
-import { count } from "../../base/errors/count.js";
-import { QuorateError } from "../../base/errors/errors.js";
+import { count } from "../../base/errors/count.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
 
 export interface Validity {
   readonly notBefore: Date;

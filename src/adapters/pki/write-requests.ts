@@ -3,16 +3,16 @@ import { createPublicKey, type KeyObject } from "node:crypto";
 import { existsSync } from "node:fs";
 import { mkdir } from "node:fs/promises";
 import { join } from "node:path";
-import { replaceFile } from "../../base/files/durable-file.js";
-import { entryPattern, ignoreInGit } from "../../base/files/git-ignore.js";
-import type { MemberSpec, Spec, TlsSpec } from "../../cluster-file/spec.js";
-import { adoptedNames } from "./adopted-names.js";
-import type { AuthorityOptions } from "./ca.js";
-import { makeRequest } from "./certificate.js";
-import { pkiFolder, writeOnce } from "./files.js";
-import { demandPrivate, plainKey, readKeyFile } from "./key-file.js";
-import { describeKey, hasAlgorithm, keyPem, makeKey, signingKey } from "./keys.js";
-import { memberProfiles, rootProfile, type Profile } from "./profile.js";
+import { replaceFile } from "../../base/files/durable-file.ts";
+import { entryPattern, ignoreInGit } from "../../base/files/git-ignore.ts";
+import type { MemberSpec, Spec, TlsSpec } from "../../cluster-file/spec.ts";
+import { adoptedNames } from "./adopted-names.ts";
+import type { AuthorityOptions } from "./ca.ts";
+import { makeRequest } from "./certificate.ts";
+import { pkiFolder, writeOnce } from "./files.ts";
+import { demandPrivate, plainKey, readKeyFile } from "./key-file.ts";
+import { describeKey, hasAlgorithm, keyPem, makeKey, signingKey } from "./keys.ts";
+import { memberProfiles, rootProfile, type Profile } from "./profile.ts";
 
 /** All paths are absolute. */
 export interface CertificateRequest extends Pick<Profile, "commonName" | "names" | "usages"> {

@@ -4,8 +4,8 @@
  */
 import { posix } from "node:path";
 import * as z from "zod/mini";
-import { QuorateError } from "../../base/errors/errors.js";
-import { jsonIn } from "../../base/files/json.js";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { jsonIn } from "../../base/files/json.ts";
 
 /** Paths are relative to the cluster's state folder, with "/" between their parts. */
 const entry = z.union([

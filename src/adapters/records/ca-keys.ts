@@ -1,8 +1,8 @@
 /** Where the key of a CA can be among the records. */
 import { relative } from "node:path";
-import type { Spec } from "../../cluster-file/spec.js";
-import { certificatesOnly, countKeys, decodePem } from "../pki/supplied-pem.js";
-import type { RecordsEntry } from "./bundle.js";
+import type { Spec } from "../../cluster-file/spec.ts";
+import { certificatesOnly, countKeys, decodePem } from "../pki/supplied-pem.ts";
+import type { RecordsEntry } from "./bundle.ts";
 
 /** An own CA's key, one that came with a backup, or a supplied one that is kept among the records. */
 export const isCaKey = (spec: Spec, { path }: RecordsEntry): boolean =>

@@ -1,4 +1,4 @@
-import type { Drill } from "../../cluster-file/drill.js";
+import type { Drill } from "../../cluster-file/drill.ts";
 
 /** violated: the cluster broke a guarantee. inconclusive: it did not, but the drill shows too little to rely on. */
 export const drillVerdicts = ["held", "violated", "inconclusive"] as const;

@@ -1,9 +1,9 @@
 /** Earlier releases kept no record of exports. Only the certificates that they issued show them. */
-import { issuedClients } from "../pki/issued-clients.js";
-import { certificatesIn, validityOf } from "../pki/pem.js";
-import { pkiFolder } from "../pki/files.js";
-import { revokedSerials } from "../pki/revocation-record.js";
-import type { ExportRecord } from "./ledger.js";
+import { issuedClients } from "../pki/issued-clients.ts";
+import { certificatesIn, validityOf } from "../pki/pem.ts";
+import { pkiFolder } from "../pki/files.ts";
+import { revokedSerials } from "../pki/revocation-record.ts";
+import type { ExportRecord } from "./ledger.ts";
 
 export async function withEarlierExports(stateDir: string, recorded: readonly ExportRecord[]): Promise<ExportRecord[]> {
   const earlier = (await issuedClients({ stateDir })).flatMap(({ name, cert, isCurrent }): ExportRecord[] => {

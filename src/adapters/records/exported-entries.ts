@@ -1,7 +1,7 @@
 /** Takes the hashes of etcd's passwords out of the records that are exported. The importing machine asks the hosts. */
-import { jsonIn } from "../../base/files/json.js";
-import { withoutHashes } from "../pki/user-changes.js";
-import type { RecordsEntry } from "./bundle.js";
+import { jsonIn } from "../../base/files/json.ts";
+import { withoutHashes } from "../pki/user-changes.ts";
+import type { RecordsEntry } from "./bundle.ts";
 
 type Json = Readonly<Record<string, unknown>>;
 

@@ -1,14 +1,14 @@
 import { mkdir, open, readFile, readdir, rm, rmdir } from "node:fs/promises";
 import { join } from "node:path";
-import { makeRecordsFolder, swapFile } from "../../base/files/durable-file.js";
-import { ifThere } from "../../base/files/if-there.js";
-import { readRecordFile, refuseNewerRecord } from "../../base/files/record-file.js";
-import { recordText, type RecordKind, type StoredRecord } from "../../base/files/record-format.js";
-import type { ScriptNote } from "../../cluster-file/start-script.js";
-import { withEarlierExports } from "./earlier-exports.js";
-import type { Formed, Ledger, Sealer } from "./ledger.js";
-import { savedIn, saveIn, sealExposed, snapshotsFolder } from "./saved-snapshots.js";
-import { appliedFileIn, type SeenChanges } from "./applied-file.js";
+import { makeRecordsFolder, swapFile } from "../../base/files/durable-file.ts";
+import { ifThere } from "../../base/files/if-there.ts";
+import { readRecordFile, refuseNewerRecord } from "../../base/files/record-file.ts";
+import { recordText, type RecordKind, type StoredRecord } from "../../base/files/record-format.ts";
+import type { ScriptNote } from "../../cluster-file/start-script.ts";
+import { withEarlierExports } from "./earlier-exports.ts";
+import type { Formed, Ledger, Sealer } from "./ledger.ts";
+import { savedIn, saveIn, sealExposed, snapshotsFolder } from "./saved-snapshots.ts";
+import { appliedFileIn, type SeenChanges } from "./applied-file.ts";
 
 /** The records that end with their cluster. */
 const forgotten: readonly RecordKind[] = [

@@ -8,11 +8,11 @@ import { mkdir, mkdtemp, readdir, readFile, rm, symlink, writeFile } from "node:
 import { connect, createServer } from "node:net";
 import { join } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
-import { QuorateError } from "../../base/errors/errors.js";
-import { makeRecordsFolder } from "../../base/files/durable-file.js";
-import { ifThere } from "../../base/files/if-there.js";
-import { jsonIn } from "../../base/files/json.js";
-import type { LockHolder } from "../host/host.js";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { makeRecordsFolder } from "../../base/files/durable-file.ts";
+import { ifThere } from "../../base/files/if-there.ts";
+import { jsonIn } from "../../base/files/json.ts";
+import type { LockHolder } from "../host/host.ts";
 
 type Release = () => Promise<void>;
 

@@ -5,13 +5,13 @@
 import { rm } from "node:fs/promises";
 import { join } from "node:path";
 import * as z from "zod/mini";
-import { QuorateError } from "../../base/errors/errors.js";
-import { makeRecordsFolder, replaceFile, syncFolder } from "../../base/files/durable-file.js";
-import { readRecordFile, refuseNewerRecord } from "../../base/files/record-file.js";
-import { recordText } from "../../base/files/record-format.js";
-import { specBehind, type Connection } from "../../cluster-file/connection.js";
-import { withReplacements, type Replacement } from "../../cluster-file/replacements.js";
-import type { Spec } from "../../cluster-file/spec.js";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { makeRecordsFolder, replaceFile, syncFolder } from "../../base/files/durable-file.ts";
+import { readRecordFile, refuseNewerRecord } from "../../base/files/record-file.ts";
+import { recordText } from "../../base/files/record-format.ts";
+import { specBehind, type Connection } from "../../cluster-file/connection.ts";
+import { withReplacements, type Replacement } from "../../cluster-file/replacements.ts";
+import type { Spec } from "../../cluster-file/spec.ts";
 
 type Kind = "replacements.json" | "paused.json";
 

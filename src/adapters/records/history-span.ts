@@ -2,8 +2,8 @@
  * The revisions of a history that is encrypted for others. They are in its name, since the machine cannot read the
  * file, and still has to know whether a search needs it.
  */
-import { withBoltFile } from "../etcd/database/bolt-file.js";
-import { storeState } from "../etcd/database/mvcc.js";
+import { withBoltFile } from "../etcd/database/bolt-file.ts";
+import { storeState } from "../etcd/database/mvcc.ts";
 
 export interface Span {
   readonly first: bigint;

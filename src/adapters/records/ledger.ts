@@ -1,10 +1,10 @@
-import type { MemberSpec, ListedMember } from "../../cluster-file/spec.js";
-import type { NotesByMember } from "../../cluster-file/start-script.js";
-import type { NeededUser } from "../../cluster-file/needed-user.js";
-import type { PasswordDigest } from "../pki/passwords.js";
-import type { DrillReport } from "./drill-report.js";
-import type { ClientLeaf } from "../pki/client-issuer.js";
-import type { AppliedFile, SeenChanges } from "./applied-file.js";
+import type { MemberSpec, ListedMember } from "../../cluster-file/spec.ts";
+import type { NotesByMember } from "../../cluster-file/start-script.ts";
+import type { NeededUser } from "../../cluster-file/needed-user.ts";
+import type { PasswordDigest } from "../pki/passwords.ts";
+import type { DrillReport } from "./drill-report.ts";
+import type { ClientLeaf } from "../pki/client-issuer.ts";
+import type { AppliedFile, SeenChanges } from "./applied-file.ts";
 
 /** The operator's durable records of one cluster: its ID, version and members, and the journal of every run. */
 export interface Ledger {

@@ -1,11 +1,11 @@
 /** What an export for one person has. It lists what is allowed, so a new kind of secret stays out by itself. */
 import { posix, relative } from "node:path";
-import { personFile } from "../../cluster-file/personal-records.js";
-import type { Spec } from "../../cluster-file/spec.js";
-import type { MemberCertificate } from "../pki/issued-members.js";
-import { generationOf, type SetFiles } from "../pki/sets.js";
-import type { RecordsEntry } from "./bundle.js";
-import { isCaKey, withoutCaKeys } from "./ca-keys.js";
+import { personFile } from "../../cluster-file/personal-records.ts";
+import type { Spec } from "../../cluster-file/spec.ts";
+import type { MemberCertificate } from "../pki/issued-members.ts";
+import { generationOf, type SetFiles } from "../pki/sets.ts";
+import type { RecordsEntry } from "./bundle.ts";
+import { isCaKey, withoutCaKeys } from "./ca-keys.ts";
 
 const allowed: readonly RegExp[] = [
   /^(formed|version|roster|places|unexpected|drills|rehearsals|notes)\.json$/,

@@ -1,10 +1,10 @@
 /** The IDs that a cluster without a cluster file has had. They say whose backups may stand in for its own. */
 import { mkdir, readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
-import { sha256Of } from "../../base/files/digest.js";
-import { replaceFile } from "../../base/files/durable-file.js";
-import { userStateFolder } from "../../base/files/user-state-folder.js";
-import type { Predecessor } from "../../cluster-file/predecessor.js";
+import { sha256Of } from "../../base/files/digest.ts";
+import { replaceFile } from "../../base/files/durable-file.ts";
+import { userStateFolder } from "../../base/files/user-state-folder.ts";
+import type { Predecessor } from "../../cluster-file/predecessor.ts";
 
 /** A subject is the ID of a restored cluster, or a text that names a member's host and unit. */
 export interface Predecessors {

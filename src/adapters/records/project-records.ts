@@ -5,9 +5,9 @@
 import { mkdir, readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import * as z from "zod/mini";
-import { replaceFile } from "../../base/files/durable-file.js";
-import { parseRecord, recordText } from "../../base/files/record-format.js";
-import type { ProjectPlace } from "../../cluster-file/compose-project.js";
+import { replaceFile } from "../../base/files/durable-file.ts";
+import { parseRecord, recordText } from "../../base/files/record-format.ts";
+import type { ProjectPlace } from "../../cluster-file/compose-project.ts";
 
 const fileName = "project.json";
 const texts = z.array(z.string());

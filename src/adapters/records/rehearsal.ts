@@ -1,5 +1,5 @@
 /** What a rehearsal of a repair has found. It is stored as it is. Types only. */
-import type { ErrorCode } from "../../base/errors/errors.js";
+import type { ErrorCode } from "../../base/errors/errors.ts";
 
 export type RehearsedRepair = "restore" | "recover" | "rebuild";
 

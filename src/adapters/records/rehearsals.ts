@@ -1,8 +1,8 @@
 /** The last rehearsal of each repair, in the operator's records. */
 import { join } from "node:path";
-import { readRecordAsItIs, readRecordFile } from "../../base/files/record-file.js";
-import { listIn, writeRecord } from "./folder-ledger.js";
-import type { Rehearsal } from "./rehearsal.js";
+import { readRecordAsItIs, readRecordFile } from "../../base/files/record-file.ts";
+import { listIn, writeRecord } from "./folder-ledger.ts";
+import type { Rehearsal } from "./rehearsal.ts";
 
 /** @returns newest first @throws QuorateError E_RECORD_FORMAT */
 export const readRehearsals = (folder: string): Rehearsal[] =>

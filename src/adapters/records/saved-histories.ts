@@ -2,12 +2,12 @@
 import { createHash } from "node:crypto";
 import { link, mkdir, rm } from "node:fs/promises";
 import { basename, dirname, join } from "node:path";
-import { invariant, QuorateError } from "../../base/errors/errors.js";
-import { makeRecordsFolder, replaceFile } from "../../base/files/durable-file.js";
-import { roomIn } from "../../base/files/free-space.js";
-import { size } from "../../base/files/size-text.js";
-import { covers, spanInName } from "./history-span.js";
-import type { Sealer } from "./ledger.js";
+import { invariant, QuorateError } from "../../base/errors/errors.ts";
+import { makeRecordsFolder, replaceFile } from "../../base/files/durable-file.ts";
+import { roomIn } from "../../base/files/free-space.ts";
+import { size } from "../../base/files/size-text.ts";
+import { covers, spanInName } from "./history-span.ts";
+import type { Sealer } from "./ledger.ts";
 import {
   isEncrypted,
   isExposed,
@@ -17,7 +17,7 @@ import {
   sealedCopy,
   sealExposed,
   snapshotsFolder,
-} from "./saved-snapshots.js";
+} from "./saved-snapshots.ts";
 
 /** They have every value of the cluster. */
 const keptMs = 24 * 3_600_000;

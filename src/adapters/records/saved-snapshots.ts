@@ -2,14 +2,14 @@
 import { createReadStream } from "node:fs";
 import { mkdir, open, readdir, rename, rm, stat, utimes } from "node:fs/promises";
 import { basename, dirname, join } from "node:path";
-import { QuorateError } from "../../base/errors/errors.js";
-import { syncFolder } from "../../base/files/durable-file.js";
-import { ifThere } from "../../base/files/if-there.js";
-import { processRuns } from "../../base/files/process-runs.js";
-import { digestBytes, endsWithDigest } from "../../base/files/snapshot-digest.js";
-import { spanPart } from "./history-span.js";
-import type { SavedSnapshot, Seal, Sealer } from "./ledger.js";
-import { recordKeyFiles } from "./snapshot-keys.js";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { syncFolder } from "../../base/files/durable-file.ts";
+import { ifThere } from "../../base/files/if-there.ts";
+import { processRuns } from "../../base/files/process-runs.ts";
+import { digestBytes, endsWithDigest } from "../../base/files/snapshot-digest.ts";
+import { spanPart } from "./history-span.ts";
+import type { SavedSnapshot, Seal, Sealer } from "./ledger.ts";
+import { recordKeyFiles } from "./snapshot-keys.ts";
 
 type Bytes = AsyncIterable<Uint8Array>;
 

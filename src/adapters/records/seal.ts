@@ -1,9 +1,9 @@
 /** Encrypt and decrypt text in the age v1 format, so that `age --decrypt` opens the file without quorate. */
 import type { Decrypter, Encrypter } from "age-encryption";
-import { QuorateError } from "../../base/errors/errors.js";
-import { lenientText, withLineFeeds } from "../../base/files/user-text.js";
-import { revealed, type Secret } from "../pki/secret.js";
-import { classicAmongPostQuantum } from "../../cluster-file/backup-spec.js";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { lenientText, withLineFeeds } from "../../base/files/user-text.ts";
+import { revealed, type Secret } from "../pki/secret.ts";
+import { classicAmongPostQuantum } from "../../cluster-file/backup-spec.ts";
 
 /** Who can open the file: the recipients, or anyone with the passphrase. age does not allow both. */
 export type Lock = { readonly recipients: readonly string[] } | { readonly passphrase: Secret };

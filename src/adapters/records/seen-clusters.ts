@@ -1,9 +1,9 @@
 /** Which cluster last answered at an endpoint, so that its records are found while it is down. */
 import { mkdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
-import { sha256Of } from "../../base/files/digest.js";
-import { replaceFile } from "../../base/files/durable-file.js";
-import { userStateFolder } from "../../base/files/user-state-folder.js";
+import { sha256Of } from "../../base/files/digest.ts";
+import { replaceFile } from "../../base/files/durable-file.ts";
+import { userStateFolder } from "../../base/files/user-state-folder.ts";
 
 export interface SeenClusters {
   /** Never throws: a read-only home must not prevent other work. */

@@ -6,9 +6,9 @@
 import { readdir } from "node:fs/promises";
 import { join } from "node:path";
 import * as z from "zod/mini";
-import { ifThere, textNow } from "../../base/files/if-there.js";
-import { jsonIn } from "../../base/files/json.js";
-import { processRuns } from "../../base/files/process-runs.js";
+import { ifThere, textNow } from "../../base/files/if-there.ts";
+import { jsonIn } from "../../base/files/json.ts";
+import { processRuns } from "../../base/files/process-runs.ts";
 
 const claimShape = z.object({
   operator: z.string(),

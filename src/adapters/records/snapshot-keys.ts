@@ -5,10 +5,10 @@
 import { readFile } from "node:fs/promises";
 import { join, relative, resolve } from "node:path";
 import * as z from "zod/mini";
-import { replaceFile } from "../../base/files/durable-file.js";
-import { ifThere } from "../../base/files/if-there.js";
-import { parseRecord, recordText } from "../../base/files/record-format.js";
-import type { KeyFiles } from "./ledger.js";
+import { replaceFile } from "../../base/files/durable-file.ts";
+import { ifThere } from "../../base/files/if-there.ts";
+import { parseRecord, recordText } from "../../base/files/record-format.ts";
+import type { KeyFiles } from "./ledger.ts";
 
 const fileName = "quorate-key-paths.json";
 const shape = z.object({ identities: z.optional(z.array(z.string())), passphraseFile: z.optional(z.string()) });

@@ -1,7 +1,7 @@
 /** Reads the files of `state import`: the encrypted records, and age identities. */
-import { QuorateError, type ErrorCode } from "../../base/errors/errors.js";
-import { mebibyte, readBounded, whyUnreadable } from "../../base/files/bounded-file.js";
-import { textIn } from "../../base/files/user-text.js";
+import { QuorateError, type ErrorCode } from "../../base/errors/errors.ts";
+import { mebibyte, readBounded, whyUnreadable } from "../../base/files/bounded-file.ts";
+import { textIn } from "../../base/files/user-text.ts";
 
 /** An export is made as one string, and Node has none that is longer. */
 const largestStateFile = 512 * mebibyte;

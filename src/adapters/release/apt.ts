@@ -4,12 +4,12 @@
  */
 import { mkdir, readFile, stat, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { replaceFile } from "../../base/files/durable-file.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import { architecture } from "./arch.js";
-import { reach } from "./download.js";
-import { runTool, troubleOf } from "./tool.js";
-import { isExactVersion } from "../../base/versions/versions.js";
+import { replaceFile } from "../../base/files/durable-file.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { architecture } from "./arch.ts";
+import { reach } from "./download.ts";
+import { runTool, troubleOf } from "./tool.ts";
+import { isExactVersion } from "../../base/versions/versions.ts";
 
 export interface AptOptions {
   /** quorate's cache folder, absolute. */

@@ -1,5 +1,5 @@
 /** Processor architectures and their names in Go, Debian, Node and the ELF header. */
-import { QuorateError } from "../../base/errors/errors.js";
+import { QuorateError } from "../../base/errors/errors.ts";
 
 export interface Architecture {
   /** GOARCH, the name used everywhere in quorate. */

@@ -6,10 +6,10 @@ import { createReadStream, createWriteStream } from "node:fs";
 import { rm } from "node:fs/promises";
 import { join } from "node:path";
 import { pipeline } from "node:stream/promises";
-import { QuorateError } from "../../base/errors/errors.js";
-import { binaryNames, type BinaryName } from "./binaries.js";
-import { isDiskTrouble } from "./disk.js";
-import { runTool, troubleOf } from "./tool.js";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { binaryNames, type BinaryName } from "./binaries.ts";
+import { isDiskTrouble } from "./disk.ts";
+import { runTool, troubleOf } from "./tool.ts";
 
 export interface Limits {
   /** Bytes that an archive may unpack to. etcd 3.6 unpacks to about 80 MB. */

@@ -1,12 +1,12 @@
 /** The binaries of a release, and the check that a folder has them for one version and architecture. */
 import { open, readFile, rm } from "node:fs/promises";
 import { basename, join } from "node:path";
-import { ifThere } from "../../base/files/if-there.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import { archOfExecutable, runsHere, thisArch, type System } from "./arch.js";
-import { digestOf } from "./digest.js";
-import type { ReleaseFolder } from "./release.js";
-import { runTool } from "./tool.js";
+import { ifThere } from "../../base/files/if-there.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { archOfExecutable, runsHere, thisArch, type System } from "./arch.ts";
+import { digestOf } from "./digest.ts";
+import type { ReleaseFolder } from "./release.ts";
+import { runTool } from "./tool.ts";
 
 export const binaryNames = ["etcd", "etcdctl", "etcdutl"] as const;
 export type BinaryName = (typeof binaryNames)[number];

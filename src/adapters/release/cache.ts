@@ -6,13 +6,13 @@ import { chmod, mkdir, readdir, readFile, rename, stat, writeFile } from "node:f
 import { join } from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import * as z from "zod/mini";
-import { sweep, temporaryName } from "../../base/files/durable-file.js";
-import { parseRecord, withFormat } from "../../base/files/record-format.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import { binaryNames, discard, type Binary } from "./binaries.js";
-import { digestOf } from "./digest.js";
-import { unusableCache } from "./disk.js";
-import type { ReleaseFolder } from "./release.js";
+import { sweep, temporaryName } from "../../base/files/durable-file.ts";
+import { parseRecord, withFormat } from "../../base/files/record-format.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { binaryNames, discard, type Binary } from "./binaries.ts";
+import { digestOf } from "./digest.ts";
+import { unusableCache } from "./disk.ts";
+import type { ReleaseFolder } from "./release.ts";
 
 /** manifest.json: what a cached release consists of and where it came from. */
 const shape = z.object({

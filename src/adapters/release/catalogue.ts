@@ -6,8 +6,8 @@
  * independent projects pin the same digest. A file that is not listed is checked only against its own source
  * (SHA256SUMS, or the signed package index).
  */
-import type { System } from "./arch.js";
-import { requireDigest } from "./digest.js";
+import type { System } from "./arch.ts";
+import { requireDigest } from "./digest.ts";
 
 const digests: Readonly<Record<string, string>> = {
   // official archives

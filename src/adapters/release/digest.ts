@@ -3,7 +3,7 @@ import { createHash } from "node:crypto";
 import type { BigIntStats } from "node:fs";
 import { open, type FileHandle } from "node:fs/promises";
 import { LRUCache } from "lru-cache";
-import { QuorateError } from "../../base/errors/errors.js";
+import { QuorateError } from "../../base/errors/errors.ts";
 
 interface Digest {
   readonly sha256: string;

@@ -1,5 +1,5 @@
 /** Distinguishes errors of the disk that has the cache from errors in fetched files. */
-import { QuorateError } from "../../base/errors/errors.js";
+import { QuorateError } from "../../base/errors/errors.ts";
 
 const words: Readonly<Record<string, string>> = {
   ENOSPC: "the disk is full",

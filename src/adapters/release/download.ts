@@ -3,11 +3,11 @@ import { createWriteStream } from "node:fs";
 import { stat } from "node:fs/promises";
 import { pipeline } from "node:stream/promises";
 import { setTimeout as delay } from "node:timers/promises";
-import { QuorateError } from "../../base/errors/errors.js";
+import { QuorateError } from "../../base/errors/errors.ts";
 import { once } from "node:events";
 import { connect } from "node:net";
-import type { Environment } from "../http/proxies.js";
-import { reasonOf, sendRequest, withoutLogin, type HttpRequest, type HttpResponse } from "../http/request.js";
+import type { Environment } from "../http/proxies.ts";
+import { reasonOf, sendRequest, withoutLogin, type HttpRequest, type HttpResponse } from "../http/request.ts";
 
 export interface DownloadLimits {
   /** Maximum size of a file in bytes. */

@@ -1,15 +1,15 @@
 /** The versions that the sources offer, and fetching one release from the first source that has it. */
-import { QuorateError } from "../../base/errors/errors.js";
-import { architecture } from "./arch.js";
-import { discard, provenBinaries } from "./binaries.js";
-import { findCached, keep, keyOf, newFolder, cachedVersions } from "./cache.js";
-import { unpinnedWarning } from "./catalogue.js";
-import { isDiskTrouble, unusableCache } from "./disk.js";
-import { requireAllowed, choose } from "../../base/versions/policy.js";
-import type { ReleaseFolder, Release, VersionPreference } from "./release.js";
-import type { Place, Progress, Source } from "./sources/source.js";
-import { compareVersions } from "../../base/versions/versions.js";
-import { hasWeakRoles } from "../../base/versions/weak-roles.js";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { architecture } from "./arch.ts";
+import { discard, provenBinaries } from "./binaries.ts";
+import { findCached, keep, keyOf, newFolder, cachedVersions } from "./cache.ts";
+import { unpinnedWarning } from "./catalogue.ts";
+import { isDiskTrouble, unusableCache } from "./disk.ts";
+import { requireAllowed, choose } from "../../base/versions/policy.ts";
+import type { ReleaseFolder, Release, VersionPreference } from "./release.ts";
+import type { Place, Progress, Source } from "./sources/source.ts";
+import { compareVersions } from "../../base/versions/versions.ts";
+import { hasWeakRoles } from "../../base/versions/weak-roles.ts";
 
 /**
  * @throws QuorateError E_RELEASE_VERSION, E_RELEASE_REFUSED or E_RELEASE_ARCH for an invalid request; an error that

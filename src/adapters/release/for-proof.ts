@@ -1,15 +1,15 @@
 /** Finds an etcd that serves a snapshot on this machine: of the version that wrote it, or else of the same line. */
-import { QuorateError, type ErrorCode } from "../../base/errors/errors.js";
-import { again, byHand } from "../../base/errors/advice.js";
-import { choose } from "../../base/versions/policy.js";
-import { compareVersions, isExactVersion, lineOf, unnamedVersion } from "../../base/versions/versions.js";
-import type { ReleaseSource, ReleaseSpec } from "../../cluster-file/release-spec.js";
-import { usualRelease } from "../../cluster-file/resolve/resolve.js";
-import { thisArch } from "./arch.js";
-import { openMacRelease } from "./for-macos.js";
-import { etcdOnPath, type EtcdPrograms } from "./on-path.js";
-import { openRelease } from "./open-release.js";
-import type { Release } from "./release.js";
+import { QuorateError, type ErrorCode } from "../../base/errors/errors.ts";
+import { again, byHand } from "../../base/errors/advice.ts";
+import { choose } from "../../base/versions/policy.ts";
+import { compareVersions, isExactVersion, lineOf, unnamedVersion } from "../../base/versions/versions.ts";
+import type { ReleaseSource, ReleaseSpec } from "../../cluster-file/release-spec.ts";
+import { usualRelease } from "../../cluster-file/resolve/resolve.ts";
+import { thisArch } from "./arch.ts";
+import { openMacRelease } from "./for-macos.ts";
+import { etcdOnPath, type EtcdPrograms } from "./on-path.ts";
+import { openRelease } from "./open-release.ts";
+import type { Release } from "./release.ts";
 
 type Search = () => Promise<EtcdPrograms | undefined>;
 

@@ -1,9 +1,9 @@
 /** The etcd that is installed on this machine. Nothing is downloaded or copied, so it may be for any system. */
 import { existsSync } from "node:fs";
 import { delimiter, isAbsolute, join } from "node:path";
-import { QuorateError } from "../../base/errors/errors.js";
-import { compareVersions, lineOf } from "../../base/versions/versions.js";
-import { versionOf } from "./binaries.js";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { compareVersions, lineOf } from "../../base/versions/versions.ts";
+import { versionOf } from "./binaries.ts";
 
 /** An etcd, and the program of the same version that restores its snapshots. */
 export interface EtcdPrograms {

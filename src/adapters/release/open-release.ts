@@ -7,17 +7,17 @@
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { isDeepStrictEqual } from "node:util";
-import { cacheRoot } from "../../base/files/cache-root.js";
-import { fetchRelease, newestRelease, offeredVersions } from "./fetch.js";
-import type { ReleaseSpec } from "../../cluster-file/release-spec.js";
-import { usualRelease } from "../../cluster-file/resolve/resolve.js";
-import type { Release, ReleaseFolder } from "./release.js";
-import { buildSource } from "./sources/build.js";
-import { distributionSource } from "./sources/distribution.js";
-import { installedSource } from "./sources/installed.js";
-import { suppliedSource } from "./sources/supplied.js";
-import { officialSource } from "./sources/official.js";
-import type { Place } from "./sources/source.js";
+import { cacheRoot } from "../../base/files/cache-root.ts";
+import { fetchRelease, newestRelease, offeredVersions } from "./fetch.ts";
+import type { ReleaseSpec } from "../../cluster-file/release-spec.ts";
+import { usualRelease } from "../../cluster-file/resolve/resolve.ts";
+import type { Release, ReleaseFolder } from "./release.ts";
+import { buildSource } from "./sources/build.ts";
+import { distributionSource } from "./sources/distribution.ts";
+import { installedSource } from "./sources/installed.ts";
+import { suppliedSource } from "./sources/supplied.ts";
+import { officialSource } from "./sources/official.ts";
+import type { Place } from "./sources/source.ts";
 
 /**
  * Does not read or connect to anything until a method is called.

@@ -6,7 +6,7 @@ import type { Readable } from "node:stream";
 import { pipeline } from "node:stream/promises";
 import { promisify } from "node:util";
 import type { Entry, Options, ZipFile } from "yauzl";
-import { binaryInRelease, generous, unusable, type Limits } from "./archive.js";
+import { binaryInRelease, generous, unusable, type Limits } from "./archive.ts";
 
 /** @throws QuorateError E_RELEASE_ARCHIVE, also for paths outside the archive, and more than the limits. */
 export async function unpackZip(file: string, into: string, limits: Limits = generous): Promise<void> {

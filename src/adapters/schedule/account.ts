@@ -2,8 +2,8 @@
 import { execFile } from "node:child_process";
 import { statSync } from "node:fs";
 import { promisify } from "node:util";
-import { QuorateError } from "../../base/errors/errors.js";
-import { cacheRoot } from "../../base/files/cache-root.js";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { cacheRoot } from "../../base/files/cache-root.ts";
 
 export interface Account {
   readonly uid: number;

@@ -1,8 +1,8 @@
 /** SELinux and fapolicyd may keep a unit from files that the installing command could use. */
 import { existsSync } from "node:fs";
 import { readFile } from "node:fs/promises";
-import { ifThere } from "../../base/files/if-there.js";
-import { variableFilesOf, type Job } from "./unit-text.js";
+import { ifThere } from "../../base/files/if-there.ts";
+import { variableFilesOf, type Job } from "./unit-text.ts";
 
 export interface Confinement {
   readonly isSelinuxEnforced: boolean;

@@ -1,9 +1,9 @@
 /** What a unit inherits from the command that installs it, so that it finds the same programs and servers. */
 import { existsSync } from "node:fs";
 import { isAbsolute, join } from "node:path";
-import { Secret } from "../pki/secret.js";
-import { isTemporary } from "./sandbox.js";
-import type { Job } from "./unit-text.js";
+import { Secret } from "../pki/secret.ts";
+import { isTemporary } from "./sandbox.ts";
+import type { Job } from "./unit-text.ts";
 
 const settings = [
   /^(TMPDIR|NODE_EXTRA_CA_CERTS|SSL_CERT_FILE|KUBECONFIG|DOCKER_CONTEXT|NO_PROXY|no_proxy)$/,

@@ -1,5 +1,5 @@
 /** Restrictions for a unit that runs quorate: those of a member, less what Node and ssh cannot work with. Pure. */
-import { hardening, unitPath } from "../host/places/systemd/unit.js";
+import { hardening, unitPath } from "../host/places/systemd/unit.ts";
 
 export interface Needs {
   /** The only folders that it may write to. */

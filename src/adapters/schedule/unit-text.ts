@@ -1,7 +1,7 @@
 /** systemd units that run quorate itself on the operator's machine. Pure. */
-import { unitArgument, unitAssignment } from "../host/places/systemd/unit.js";
-import { unitLine } from "../host/places/systemd/unit-lines.js";
-import type { Secret } from "../pki/secret.js";
+import { unitArgument, unitAssignment } from "../host/places/systemd/unit.ts";
+import { unitLine } from "../host/places/systemd/unit-lines.ts";
+import type { Secret } from "../pki/secret.ts";
 
 export interface Job {
   /** Without `.service`, such as quorate-backup-prod. */

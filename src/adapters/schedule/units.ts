@@ -3,11 +3,11 @@ import { existsSync } from "node:fs";
 import { mkdir, readFile, rm } from "node:fs/promises";
 import { homedir, userInfo } from "node:os";
 import { join } from "node:path";
-import { QuorateError } from "../../base/errors/errors.js";
-import { replaceFile } from "../../base/files/durable-file.js";
-import { ifThere } from "../../base/files/if-there.js";
-import { runTool, troubleOf } from "../release/tool.js";
-import { firstLineOf, secretsText, unitsOf, type Job } from "./unit-text.js";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { replaceFile } from "../../base/files/durable-file.ts";
+import { ifThere } from "../../base/files/if-there.ts";
+import { runTool, troubleOf } from "../release/tool.ts";
+import { firstLineOf, secretsText, unitsOf, type Job } from "./unit-text.ts";
 
 /** What systemd reports. */
 export interface JobState {

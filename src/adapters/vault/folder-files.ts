@@ -4,8 +4,8 @@
  */
 import * as fs from "node:fs";
 import { promisify } from "node:util";
-import { ifThere } from "../../base/files/if-there.js";
-import type { VaultObject } from "./vault.js";
+import { ifThere } from "../../base/files/if-there.ts";
+import type { VaultObject } from "./vault.ts";
 
 const open = promisify(fs.open);
 const read = promisify(fs.read);

@@ -3,12 +3,12 @@ import { createReadStream } from "node:fs";
 import { link, lstat, mkdir, rm, rmdir, unlink } from "node:fs/promises";
 import { basename, dirname, join } from "node:path";
 import pMap from "p-map";
-import { syncFolder, temporaryName, temporaryNames } from "../../base/files/durable-file.js";
-import { ignoreInGit } from "../../base/files/git-ignore.js";
-import { ifThere } from "../../base/files/if-there.js";
-import { writeStream } from "../../base/files/write-stream.js";
-import { filesBelow, readListed } from "./folder-files.js";
-import type { VaultAdapter, VaultObject } from "./vault.js";
+import { syncFolder, temporaryName, temporaryNames } from "../../base/files/durable-file.ts";
+import { ignoreInGit } from "../../base/files/git-ignore.ts";
+import { ifThere } from "../../base/files/if-there.ts";
+import { writeStream } from "../../base/files/write-stream.ts";
+import { filesBelow, readListed } from "./folder-files.ts";
+import type { VaultAdapter, VaultObject } from "./vault.ts";
 
 const mostOpenFiles = 64;
 const concurrency = 8;

@@ -1,7 +1,7 @@
 /** What all vaults share: checked names, one kind of error, and an end to every wait. */
 import { setMaxListeners } from "node:events";
-import { invariant, QuorateError } from "../../base/errors/errors.js";
-import { isObjectName, type Vault, type VaultAdapter, type VaultObject } from "./vault.js";
+import { invariant, QuorateError } from "../../base/errors/errors.ts";
+import { isObjectName, type Vault, type VaultAdapter, type VaultObject } from "./vault.ts";
 
 /**
  * @param timeoutMs time without progress of the vault; waiting for the caller does not count

@@ -1,6 +1,6 @@
 /** Work on many objects, also in a vault that lacks the optional members for it. */
-import { ifQuorateError } from "../../base/errors/errors.js";
-import type { ReadableVault, Vault, VaultObject } from "./vault.js";
+import { ifQuorateError } from "../../base/errors/errors.ts";
+import type { ReadableVault, Vault, VaultObject } from "./vault.ts";
 
 /** The most that S3 removes with one request. */
 export const batchSize = 1000;

@@ -1,8 +1,8 @@
 /** The AWS SDK's client, adjusted to what compatible stores accept. */
 import { createHash } from "node:crypto";
 import { S3 } from "@aws-sdk/client-s3";
-import type { S3VaultSpec } from "../../cluster-file/vault-url.js";
-import { ifNotImplemented, ifStatus, messageOf, statusOf } from "./s3-errors.js";
+import type { S3VaultSpec } from "../../cluster-file/vault-url.ts";
+import { ifNotImplemented, ifStatus, messageOf, statusOf } from "./s3-errors.ts";
 
 /** What most compatible stores accept when they have no regions. */
 const usualRegion = "us-east-1";

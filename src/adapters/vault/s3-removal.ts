@@ -1,7 +1,7 @@
 /** Removes objects and unfinished uploads from S3. */
 import type { MultipartUpload, ObjectIdentifier, S3 } from "@aws-sdk/client-s3";
 import pMap from "p-map";
-import { ifStatus, unavailable } from "./s3-errors.js";
+import { ifStatus, unavailable } from "./s3-errors.ts";
 
 export const s3Concurrency = 24;
 

@@ -3,11 +3,11 @@ import { randomUUID } from "node:crypto";
 import { Readable } from "node:stream";
 import type { _Object as ListedObject } from "@aws-sdk/client-s3";
 import { Upload } from "@aws-sdk/lib-storage";
-import type { S3VaultSpec } from "../../cluster-file/vault-url.js";
-import { s3Client } from "./s3-client.js";
-import { ifStatus, statusOf, unavailable } from "./s3-errors.js";
-import { abortUploads, removeKey, removeKeys, s3Concurrency, type S3Call } from "./s3-removal.js";
-import type { VaultAdapter, VaultObject } from "./vault.js";
+import type { S3VaultSpec } from "../../cluster-file/vault-url.ts";
+import { s3Client } from "./s3-client.ts";
+import { ifStatus, statusOf, unavailable } from "./s3-errors.ts";
+import { abortUploads, removeKey, removeKeys, s3Concurrency, type S3Call } from "./s3-removal.ts";
+import type { VaultAdapter, VaultObject } from "./vault.ts";
 
 /** An upload has at most 10,000 parts, so this allows 78 GiB. */
 const partSize = 8 << 20;

@@ -2,14 +2,14 @@
 import { spawn, type ChildProcessWithoutNullStreams as Child } from "node:child_process";
 import { join } from "node:path";
 import { pipeline } from "node:stream/promises";
-import type { SshVaultSpec } from "../../cluster-file/vault-url.js";
-import { workFolder, type WorkFolder } from "../../base/files/work-folder.js";
-import { awaitedLater } from "../../base/files/write-stream.js";
-import { quote } from "../host/quote.js";
-import { scriptLine } from "../host/shell-script.js";
-import { effectiveConfig, sessionOptions, sshLimits } from "../host/ssh/ssh-config.js";
-import { sshDestination } from "../host/ssh/ssh-target.js";
-import type { Chunks } from "./vault.js";
+import type { SshVaultSpec } from "../../cluster-file/vault-url.ts";
+import { workFolder, type WorkFolder } from "../../base/files/work-folder.ts";
+import { awaitedLater } from "../../base/files/write-stream.ts";
+import { quote } from "../host/quote.ts";
+import { scriptLine } from "../host/shell-script.ts";
+import { effectiveConfig, sessionOptions, sshLimits } from "../host/ssh/ssh-config.ts";
+import { sshDestination } from "../host/ssh/ssh-target.ts";
+import type { Chunks } from "./vault.ts";
 
 /** Precedes the output of a script, since rc files of the login shell may print something first. */
 const greeting = "quorate-output-follows";

@@ -1,11 +1,11 @@
 /** A vault in a folder of another machine. It needs a shell, find and coreutils there, but not root. */
 import { createHash } from "node:crypto";
 import { basename, dirname } from "node:path";
-import type { SshVaultSpec } from "../../cluster-file/vault-url.js";
-import { temporaryName } from "../../base/files/durable-file.js";
-import { sshCommands, type VaultScript } from "./ssh-commands.js";
-import type { Chunks, VaultAdapter, VaultObject } from "./vault.js";
-import { wholeOf } from "./whole.js";
+import type { SshVaultSpec } from "../../cluster-file/vault-url.ts";
+import { temporaryName } from "../../base/files/durable-file.ts";
+import { sshCommands, type VaultScript } from "./ssh-commands.ts";
+import type { Chunks, VaultAdapter, VaultObject } from "./vault.ts";
+import { wholeOf } from "./whole.ts";
 
 const longestLine = 8192;
 /** A whole command is one argument of the login shell, and Linux limits that to 128 KiB. */

@@ -1,5 +1,5 @@
-import { QuorateError } from "../../base/errors/errors.js";
-import type { Chunks } from "./vault.js";
+import { QuorateError } from "../../base/errors/errors.ts";
+import type { Chunks } from "./vault.ts";
 
 /** Read a stream into memory. @throws QuorateError E_BACKUP_DAMAGED when it is longer than the limit */
 export async function wholeOf(content: Chunks, limitBytes: number): Promise<Buffer> {

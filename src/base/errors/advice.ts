@@ -1,5 +1,5 @@
 /** The parts of which advice is made. */
-import type { ByHand, Command, Remedy, Repeat, Topic } from "./remedy.js";
+import type { ByHand, Command, Remedy, Repeat, Topic } from "./remedy.ts";
 
 /** Quote a text as one word of POSIX sh. It must not contain NUL. */
 export const shellWord = (text: string): string => `'${text.replaceAll("'", String.raw`'\''`)}'`;

@@ -1,6 +1,6 @@
 /** Makes an advised command of quorate from the present one. Pure. */
-import type { Sudo } from "./remedy.js";
-import { backupFlags, repeatedFlags, targetFlags } from "./repeated-flags.js";
+import type { Sudo } from "./remedy.ts";
+import { backupFlags, repeatedFlags, targetFlags } from "./repeated-flags.ts";
 
 /** What the operator has typed that another command needs too. It contains no secret. */
 export interface Invocation {

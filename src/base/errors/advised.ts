@@ -1,6 +1,6 @@
 /** Passes advice from one value to another. Its sentence never goes on without its remedies. Pure. */
-import { byHand } from "./advice.js";
-import type { Advised, Instructions, Remedy } from "./remedy.js";
+import { byHand } from "./advice.ts";
+import type { Advised, Instructions, Remedy } from "./remedy.ts";
 
 export type Advice = Pick<Instructions, "next"> & Partial<Instructions>;
 

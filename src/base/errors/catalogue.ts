@@ -1,9 +1,9 @@
 /** One line per error code: its title, and what to do next unless the error itself has better advice. */
-import { again, byHand, joined, onlyIf, onVaults, quorate, repeating, unlessKept, withBlank, withFile, withoutCluster, withoutFile } from "./advice.js";
-import { define, step, type Entry } from "./code-entry.js";
-import type { Remedy } from "./remedy.js";
-import { sshCodes } from "./ssh-codes.js";
-import { trustCodes } from "./trust-codes.js";
+import { again, byHand, joined, onlyIf, onVaults, quorate, repeating, unlessKept, withBlank, withFile, withoutCluster, withoutFile } from "./advice.ts";
+import { define, step, type Entry } from "./code-entry.ts";
+import type { Remedy } from "./remedy.ts";
+import { sshCodes } from "./ssh-codes.ts";
+import { trustCodes } from "./trust-codes.ts";
 
 const seeStatus = byHand`see ${quorate("status")}`;
 const orWithoutFile = (remedy: Remedy): Omit<Entry, "title"> => step(withFile(remedy), withoutFile(seeStatus), withoutFile(again));

@@ -1,6 +1,6 @@
 /** The form of an entry in the catalogue of error codes. */
-import { generally } from "./instructions.js";
-import type { Remedy } from "./remedy.js";
+import { generally } from "./instructions.ts";
+import type { Remedy } from "./remedy.ts";
 
 export interface Entry {
   readonly title: string;

@@ -2,11 +2,11 @@
  * Errors for users. Every failure that a user can see has a code in catalogue.ts and a section in
  * docs/reference/errors.md; a test checks that both have the same codes.
  */
-import { byHand } from "./advice.js";
-import { adviceOf, type Advice } from "./advised.js";
-import { catalogue } from "./catalogue.js";
-import { generally } from "./instructions.js";
-import type { Advised, Instructions, Remedy } from "./remedy.js";
+import { byHand } from "./advice.ts";
+import { adviceOf, type Advice } from "./advised.ts";
+import { catalogue } from "./catalogue.ts";
+import { generally } from "./instructions.ts";
+import type { Advised, Instructions, Remedy } from "./remedy.ts";
 
 export type ErrorCode = keyof typeof catalogue;
 

@@ -1,7 +1,7 @@
 /** The one place where remedies become words and commands. Pure. */
-import { adviceWord } from "./advice.js";
-import type { ByHand, Command, Instructions, Remedy, Repeat, Step } from "./remedy.js";
-import { advisedCommand, type Invocation } from "./advised-command.js";
+import { adviceWord } from "./advice.ts";
+import type { ByHand, Command, Instructions, Remedy, Repeat, Step } from "./remedy.ts";
+import { advisedCommand, type Invocation } from "./advised-command.ts";
 
 /** These have the same words on every platform. */
 export type Spoken = ByHand | Repeat;

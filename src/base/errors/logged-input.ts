@@ -1,6 +1,6 @@
 /** The advice where sudo would record a secret, for a plan and for the adapter of a host. */
-import { repeating } from "./advice.js";
-import type { Remedy } from "./remedy.js";
+import { repeating } from "./advice.ts";
+import type { Remedy } from "./remedy.ts";
 
 /** @param otherWay avoids sending the secret, as a clause that ends with "; or " */
 export const acceptingLoggedInput = (otherWay = ""): Remedy =>

@@ -1,6 +1,6 @@
 /** In a full database only a deletion makes a new revision, and only the owner knows which key can be spared. */
-import { byHand, etcdctl, onlyIf, quorate, withBlank } from "./advice.js";
-import type { Remedy } from "./remedy.js";
+import { byHand, etcdctl, onlyIf, quorate, withBlank } from "./advice.ts";
+import type { Remedy } from "./remedy.ts";
 
 const file = "one-key.jsonl";
 

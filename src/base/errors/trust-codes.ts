@@ -1,6 +1,6 @@
 /** The error codes about CAs, certificates and keys. */
-import { again, byHand, joined, quorate, repeating } from "./advice.js";
-import { define, step } from "./code-entry.js";
+import { again, byHand, joined, quorate, repeating } from "./advice.ts";
+import { define, step } from "./code-entry.ts";
 
 export const trustCodes = define({
   E_TLS_FILE: {

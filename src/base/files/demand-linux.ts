@@ -1,6 +1,6 @@
 /** Refusals at the start of work that this machine cannot do. Work with endpoints or with files needs none of them. */
 import { existsSync } from "node:fs";
-import { QuorateError } from "../errors/errors.js";
+import { QuorateError } from "../errors/errors.ts";
 
 /** @param what the subject of "… needs Linux" @throws QuorateError E_NEEDS_LINUX */
 export function demandLinux(what: string): void {

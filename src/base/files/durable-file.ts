@@ -5,8 +5,8 @@
 import { randomBytes } from "node:crypto";
 import { constants, lstat, mkdir, open, readdir, readFile, rename, rm } from "node:fs/promises";
 import { basename, dirname, join } from "node:path";
-import { ignoreInGit } from "./git-ignore.js";
-import { recordPatterns } from "./records-in-git.js";
+import { ignoreInGit } from "./git-ignore.ts";
+import { recordPatterns } from "./records-in-git.ts";
 
 /** A random name in the same folder. Nothing reads it, so an incomplete file of a killed process is never used. */
 export const temporaryName = (path: string): string =>

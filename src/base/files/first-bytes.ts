@@ -1,5 +1,5 @@
 /** What the first bytes of a file or a stream say of it: how it is packed, and how its text is encoded. */
-import { encodingOf } from "./user-text.js";
+import { encodingOf } from "./user-text.ts";
 
 export interface Peeked {
   /** At least the bytes that were asked for, unless the stream is shorter. */

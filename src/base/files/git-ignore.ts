@@ -5,7 +5,7 @@
 import { existsSync } from "node:fs";
 import { constants, open, realpath } from "node:fs/promises";
 import { basename, dirname, join } from "node:path";
-import { QuorateError } from "../errors/errors.js";
+import { QuorateError } from "../errors/errors.ts";
 
 const heading = "# Written by quorate: keys and data that must not be committed.";
 /** What `temporaryName` leaves when a process is killed. */

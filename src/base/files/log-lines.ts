@@ -1,5 +1,5 @@
 /** The lines of a log in JSON, by their time. */
-import { jsonIn } from "./json.js";
+import { jsonIn } from "./json.ts";
 
 /** @param since milliseconds since the epoch, by the clock of the log's host. A line without a time is left out */
 export const linesSince = (log: readonly string[], since: number): string[] =>

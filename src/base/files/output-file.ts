@@ -1,10 +1,10 @@
 /** The files that doctor and drills write. They name hosts and keys, so only their owner may read them. */
 import { access, constants, lstat } from "node:fs/promises";
 import { dirname } from "node:path";
-import { QuorateError } from "../errors/errors.js";
-import { readStart, whyUnreadable } from "./bounded-file.js";
-import { replaceFile } from "./durable-file.js";
-import { ignoreFileInGit } from "./git-ignore.js";
+import { QuorateError } from "../errors/errors.ts";
+import { readStart, whyUnreadable } from "./bounded-file.ts";
+import { replaceFile } from "./durable-file.ts";
+import { ignoreFileInGit } from "./git-ignore.ts";
 
 const beginnings = {
   bundle: /^\{"format":\d+,"kind":"bundle of doctor"/,

@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { invariant } from "../errors/errors.js";
+import { invariant } from "../errors/errors.ts";
 
 const sea = process.getBuiltinModule("node:sea");
 

@@ -1,7 +1,7 @@
 /** Records in files of this machine. */
-import { QuorateError } from "../errors/errors.js";
-import { textNow } from "./if-there.js";
-import { parseRecord, type RecordKind, type StoredRecord } from "./record-format.js";
+import { QuorateError } from "../errors/errors.ts";
+import { textNow } from "./if-there.ts";
+import { parseRecord, type RecordKind, type StoredRecord } from "./record-format.ts";
 
 /**
  * @returns undefined when there is no such file

@@ -1,6 +1,6 @@
 /** The format version of stored records: written with each, and checked before anything else of it is read. Pure. */
-import { QuorateError } from "../errors/errors.js";
-import { jsonIn } from "./json.js";
+import { QuorateError } from "../errors/errors.ts";
+import { jsonIn } from "./json.ts";
 
 /**
  * The newest format of each kind of record. Raise a number when an older quorate would misread the record, and keep

@@ -1,5 +1,5 @@
 /** What git is to ignore in a directory of records. The operator may have chosen one that has other files too. */
-import { recordFormats, type RecordKind } from "./record-format.js";
+import { recordFormats, type RecordKind } from "./record-format.ts";
 
 /** These lie on the hosts, or in a directory of the records. */
 const elsewhere: readonly RecordKind[] = [

@@ -1,7 +1,7 @@
 /** Files whose first line is a password or a passphrase. */
 import { isUtf8 } from "node:buffer";
-import { mebibyte, readStart } from "./bounded-file.js";
-import { encodingOf } from "./user-text.js";
+import { mebibyte, readStart } from "./bounded-file.ts";
+import { encodingOf } from "./user-text.ts";
 
 export interface SecretLine {
   /**

@@ -3,10 +3,10 @@
  * client/pkg/transport). An open connection proves nothing about the next one, since etcd reads its certificates and
  * its CRL at each handshake. The planner, the upgrade check and doctor all ask this rule.
  */
-import type { LeafCertificate, Usage } from "./certificate.js";
-import { covers } from "./names.js";
-import type { AllowedNames, Side } from "./side.js";
-import { fitsKey } from "./suites.js";
+import type { LeafCertificate, Usage } from "./certificate.ts";
+import { covers } from "./names.ts";
+import type { AllowedNames, Side } from "./side.ts";
+import { fitsKey } from "./suites.ts";
 
 export interface Dial {
   readonly dialler: Side;

@@ -2,8 +2,8 @@
  * The members judge certificates by the clocks of their hosts. So these clocks say what is due, and nothing is signed
  * while this machine's clock differs from them: nobody here can tell which one is right.
  */
-import { count } from "../errors/count.js";
-import { QuorateError } from "../errors/errors.js";
+import { count } from "../errors/count.ts";
+import { QuorateError } from "../errors/errors.ts";
 
 /** By member: the clock of its host minus this machine's, in milliseconds. Hosts that did not tell are absent. */
 export type Skews = Readonly<Record<string, number>>;

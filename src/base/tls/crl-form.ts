@@ -1,5 +1,5 @@
 /** Since 3.6, etcd reads only CRLs of version 2 in DER. With any other, it rejects every certificate. */
-import { compareVersions } from "../versions/versions.js";
+import { compareVersions } from "../versions/versions.ts";
 
 /** In DER, the optional version comes right before the signature's algorithm, after two headers of up to six bytes. */
 const versionTwo = "\u0002\u0001\u00010";

@@ -1,6 +1,6 @@
 /** One side of a TLS connection: what it presents, and what it demands of the other side. */
-import type { LeafCertificate } from "./certificate.js";
-import { canonicalSuite, defaultSuites, http2Suites, knownSuites, requiredSuites } from "./suites.js";
+import type { LeafCertificate } from "./certificate.ts";
+import { canonicalSuite, defaultSuites, http2Suites, knownSuites, requiredSuites } from "./suites.ts";
 
 export type Port = "client" | "peer";
 

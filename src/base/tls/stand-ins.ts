@@ -7,8 +7,8 @@
 import { X509Certificate } from "node:crypto";
 import type { DetailedPeerCertificate } from "node:tls";
 import { fromBER, Integer, ObjectIdentifier, OctetString, Primitive, type AsnType } from "asn1js";
-import { childrenOf, isIssuedBy } from "./issuer.js";
-import { certificatesInPem } from "./parse.js";
+import { childrenOf, isIssuedBy } from "./issuer.ts";
+import { certificatesInPem } from "./parse.ts";
 
 /** PEM texts, by the fingerprint of their root. They last as long as this process. */
 const standIns = new Map<string, Set<string>>();

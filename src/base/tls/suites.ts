@@ -1,5 +1,5 @@
 /** The cipher suites of Go's crypto/tls, by the names that etcd's flag `cipher-suites` takes. */
-import type { KeyType } from "./certificate.js";
+import type { KeyType } from "./certificate.ts";
 
 const withEcdhe = (...ciphers: readonly string[]): string[] =>
   ciphers.flatMap((cipher) => [`TLS_ECDHE_ECDSA_WITH_${cipher}`, `TLS_ECDHE_RSA_WITH_${cipher}`]);

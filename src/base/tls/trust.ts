@@ -1,6 +1,6 @@
 /** How Node's TLS must be set to trust what Go's does. */
 import type { SecureContextOptions } from "node:tls";
-import { certificatesInPem } from "./parse.js";
+import { certificatesInPem } from "./parse.ts";
 
 /**
  * To Go, each certificate of a CA file ends a chain. OpenSSL would also demand the root above an intermediate CA. The

@@ -1,9 +1,9 @@
 /** The table of hazards: known faults by version, and what to do. hops.ts avoids those of severity "refuse". */
-import { knownHazards, type Hazard, type Trigger } from "./known-hazards.js";
-import { versionRules } from "./known-versions.js";
-import { lineOf, minorsApart, oldestFirst, within } from "./versions.js";
+import { knownHazards, type Hazard, type Trigger } from "./known-hazards.ts";
+import { versionRules } from "./known-versions.ts";
+import { lineOf, minorsApart, oldestFirst, within } from "./versions.ts";
 
-export type { Hazard } from "./known-hazards.js";
+export type { Hazard } from "./known-hazards.ts";
 
 export const hazards: readonly Hazard[] = [
   ...versionRules.map((rule) => ({

@@ -2,8 +2,8 @@
  * Finds the upgrade path from the running versions to the desired one: one minor version at a time, without hops that a
  * hazard refuses, and only through versions that are offered. Pure.
  */
-import { hazardNamed, hazardsOf, refusalOf, type Hazard } from "./hazards.js";
-import { choose } from "./policy.js";
+import { hazardNamed, hazardsOf, refusalOf, type Hazard } from "./hazards.ts";
+import { choose } from "./policy.ts";
 import {
   compareVersions,
   isExactVersion,
@@ -12,7 +12,7 @@ import {
   oldestFirst,
   parseVersion,
   withoutTagPrefix,
-} from "./versions.js";
+} from "./versions.ts";
 
 export interface HopOptions {
   /** Ids of hazards that the operator accepts: `etcd.accept`. */

@@ -1,7 +1,7 @@
 /** Known faults of etcd: in a change of version, in an operation, or while a cluster runs. */
-import { byHand, quorate, repeating } from "../errors/advice.js";
-import { advised, type Spoken } from "../errors/instructions.js";
-import { runningFaults } from "./running-faults.js";
+import { byHand, quorate, repeating } from "../errors/advice.ts";
+import { advised, type Spoken } from "../errors/instructions.ts";
+import { runningFaults } from "./running-faults.ts";
 
 /** The planned operation. "run": none, the cluster continues as it is. */
 export type Trigger = "run" | "patch" | "upgrade" | "downgrade" | "defragment";

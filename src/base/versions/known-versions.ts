@@ -2,9 +2,9 @@
  * Rules for etcd's versions, as data. Each has a range, a severity, the reason as text for the user, and its source.
  * policy.ts and hazards.ts apply them.
  */
-import { byHand, quorate } from "../errors/advice.js";
-import { advised } from "../errors/instructions.js";
-import type { Hazard, Range } from "./known-hazards.js";
+import { byHand, quorate } from "../errors/advice.ts";
+import { advised } from "../errors/instructions.ts";
+import type { Hazard, Range } from "./known-hazards.ts";
 
 export type VersionRule = Range &
   Pick<Hazard, "id" | "arch" | "severity" | "text" | "source" | "remedy"> & { next?: string };

@@ -1,4 +1,4 @@
-import { compareVersions, lineOf } from "./versions.js";
+import { compareVersions, lineOf } from "./versions.ts";
 
 /**
  * Whether `member update` of a learner makes the member list show a voter, although Raft still has a learner. It can then

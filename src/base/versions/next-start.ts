@@ -1,5 +1,5 @@
 /** What a restart does to a member whose program was replaced while it ran. Pure. */
-import { compareVersions, isExactVersion, minorsApart } from "./versions.js";
+import { compareVersions, isExactVersion, minorsApart } from "./versions.ts";
 
 export interface VersionChange {
   /** Such as "its next start upgrades it to 3.6.16". */

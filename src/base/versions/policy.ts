@@ -1,6 +1,6 @@
 /** Checks etcd versions against the rules of known-versions.ts. Pure and quick to load, since the planner uses it. */
-import { QuorateError } from "../errors/errors.js";
-import { newestKnownLine, versionRules, type VersionRule } from "./known-versions.js";
+import { QuorateError } from "../errors/errors.ts";
+import { newestKnownLine, versionRules, type VersionRule } from "./known-versions.ts";
 import {
   compareVersions,
   isExactVersion,
@@ -10,7 +10,7 @@ import {
   newestFirst,
   parseVersion,
   within,
-} from "./versions.js";
+} from "./versions.ts";
 
 type Reason = Pick<VersionRule, "id" | "text" | "source">;
 

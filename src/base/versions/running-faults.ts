@@ -1,5 +1,5 @@
 /** Known faults of etcd that show while a cluster just runs. */
-import type { Hazard } from "./known-hazards.js";
+import type { Hazard } from "./known-hazards.ts";
 
 type Fault = Pick<Hazard, "id" | "text" | "source" | "minor" | "breaksRoles"> & {
   readonly running: NonNullable<Hazard["running"]>;

@@ -1,5 +1,5 @@
 /** etcd version numbers. A user writes exact versions (three numbers); a member may also run 3.6.0-rc.1. */
-import { QuorateError } from "../errors/errors.js";
+import { QuorateError } from "../errors/errors.ts";
 
 interface Version {
   readonly major: number;

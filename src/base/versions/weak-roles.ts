@@ -1,6 +1,6 @@
 /** The versions of etcd whose roles do not hold: a client reads or changes keys that its user has no right to. */
-import { knownHazards, type Hazard } from "./known-hazards.js";
-import { isExactVersion, newestFirst, oldestFirst, within } from "./versions.js";
+import { knownHazards, type Hazard } from "./known-hazards.ts";
+import { isExactVersion, newestFirst, oldestFirst, within } from "./versions.ts";
 
 const faults = knownHazards.filter(({ breaksRoles }) => breaksRoles === true);
 

@@ -1,11 +1,11 @@
 /** `quorate archive`. */
-import type { ArchiveEvent } from "../../data/archive/events.js";
-import { archive } from "../../jobs/archive/archive.js";
-import { archiveLine } from "../../render/archive-text.js";
-import { onInterrupt } from "../interrupt.js";
-import { exit, type Session } from "../session.js";
-import type { VaultOptions } from "../vault-options.js";
-import { contextOf } from "../world.js";
+import type { ArchiveEvent } from "../../data/archive/events.ts";
+import { archive } from "../../jobs/archive/archive.ts";
+import { archiveLine } from "../../render/archive-text.ts";
+import { onInterrupt } from "../interrupt.ts";
+import { exit, type Session } from "../session.ts";
+import type { VaultOptions } from "../vault-options.ts";
+import { contextOf } from "../world.ts";
 
 /** Milliseconds between two lines about the lag in a log, and for storing the last segment after SIGTERM. */
 const [logEveryMs, graceMs] = [60_000, 30_000];

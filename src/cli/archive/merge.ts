@@ -1,12 +1,12 @@
 /** `quorate archive merge`. */
-import { mergeArchive } from "../../jobs/archive/merge.js";
-import { mergedLines } from "../../render/archive-text.js";
-import { vaultProblemLines } from "../../render/backup-text.js";
-import { fitted } from "../../render/wrap.js";
-import { followJob } from "../follow-job.js";
-import { exit, type Session } from "../session.js";
-import type { VaultOptions } from "../vault-options.js";
-import { contextOf } from "../world.js";
+import { mergeArchive } from "../../jobs/archive/merge.ts";
+import { mergedLines } from "../../render/archive-text.ts";
+import { vaultProblemLines } from "../../render/backup-text.ts";
+import { fitted } from "../../render/wrap.ts";
+import { followJob } from "../follow-job.ts";
+import { exit, type Session } from "../session.ts";
+import type { VaultOptions } from "../vault-options.ts";
+import { contextOf } from "../world.ts";
 
 export async function run(session: Session, _args: readonly string[], options: VaultOptions): Promise<number> {
   const { chains, problems } = await mergeArchive(contextOf(session, options), followJob(session));

@@ -1,8 +1,8 @@
 /** `quorate archive schedule`. */
-import { scheduledFile } from "../backup/scheduled-file.js";
-import { runJobVerb, type JobOptions } from "../install-job.js";
-import type { Session } from "../session.js";
-import { keyArguments, type VaultOptions } from "../vault-options.js";
+import { scheduledFile } from "../backup/scheduled-file.ts";
+import { runJobVerb, type JobOptions } from "../install-job.ts";
+import type { Session } from "../session.ts";
+import { keyArguments, type VaultOptions } from "../vault-options.ts";
 
 interface Options extends JobOptions, VaultOptions {
   /** Seconds. */

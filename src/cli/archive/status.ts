@@ -1,12 +1,12 @@
 /** `quorate archive status`. */
-import { count } from "../../base/errors/count.js";
-import { archiveStatus } from "../../jobs/archive/status.js";
-import { chainLines } from "../../render/archive-text.js";
-import { vaultProblemLines } from "../../render/backup-text.js";
-import { exit, type Session } from "../session.js";
-import type { VaultOptions } from "../vault-options.js";
-import { contextOf } from "../world.js";
-import { invocationOf } from "../connection/access.js";
+import { count } from "../../base/errors/count.ts";
+import { archiveStatus } from "../../jobs/archive/status.ts";
+import { chainLines } from "../../render/archive-text.ts";
+import { vaultProblemLines } from "../../render/backup-text.ts";
+import { exit, type Session } from "../session.ts";
+import type { VaultOptions } from "../vault-options.ts";
+import { contextOf } from "../world.ts";
+import { invocationOf } from "../connection/access.ts";
 
 export async function run(session: Session, _args: readonly string[], options: VaultOptions): Promise<number> {
   const { chains, problems, lag } = await archiveStatus(contextOf(session, options));

@@ -1,12 +1,12 @@
 /** `quorate archive verify`. */
-import { count } from "../../base/errors/count.js";
-import { verifyArchive } from "../../jobs/archive/verify.js";
-import { reachedLines } from "../../render/archive-text.js";
-import { followJob } from "../follow-job.js";
-import type { MomentOptions } from "../moment-options.js";
-import { exit, type Session } from "../session.js";
-import type { VaultOptions } from "../vault-options.js";
-import { contextOf } from "../world.js";
+import { count } from "../../base/errors/count.ts";
+import { verifyArchive } from "../../jobs/archive/verify.ts";
+import { reachedLines } from "../../render/archive-text.ts";
+import { followJob } from "../follow-job.ts";
+import type { MomentOptions } from "../moment-options.ts";
+import { exit, type Session } from "../session.ts";
+import type { VaultOptions } from "../vault-options.ts";
+import { contextOf } from "../world.ts";
 
 export async function run(
   session: Session,

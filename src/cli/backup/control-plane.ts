@@ -1,10 +1,10 @@
 /** `quorate backup control-plane [NAME] --out DIR`. */
 import { relative } from "node:path";
-import { controlPlaneFiles } from "../../jobs/backup/control-plane.js";
-import { signedLines } from "../../render/backup-text.js";
-import { exit, type Session } from "../session.js";
-import type { VaultOptions } from "../vault-options.js";
-import { contextOf } from "../world.js";
+import { controlPlaneFiles } from "../../jobs/backup/control-plane.ts";
+import { signedLines } from "../../render/backup-text.ts";
+import { exit, type Session } from "../session.ts";
+import type { VaultOptions } from "../vault-options.ts";
+import { contextOf } from "../world.ts";
 
 export async function run(
   session: Session,

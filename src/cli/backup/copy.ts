@@ -1,14 +1,14 @@
 /** `quorate backup copy`. */
-import { count } from "../../base/errors/count.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import { size } from "../../base/files/size-text.js";
-import { copyBackups } from "../../jobs/backup/copy.js";
-import { copiedText } from "../../render/backup-policy-text.js";
-import { signedLines, vaultProblemLines } from "../../render/backup-text.js";
-import { followJob } from "../follow-job.js";
-import { exit, type Session } from "../session.js";
-import type { VaultOptions } from "../vault-options.js";
-import { contextOf } from "../world.js";
+import { count } from "../../base/errors/count.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { size } from "../../base/files/size-text.ts";
+import { copyBackups } from "../../jobs/backup/copy.ts";
+import { copiedText } from "../../render/backup-policy-text.ts";
+import { signedLines, vaultProblemLines } from "../../render/backup-text.ts";
+import { followJob } from "../follow-job.ts";
+import { exit, type Session } from "../session.ts";
+import type { VaultOptions } from "../vault-options.ts";
+import { contextOf } from "../world.ts";
 
 const mostListed = 10;
 

@@ -1,12 +1,12 @@
 /** `quorate backup pin` and `quorate backup unpin`. */
-import { pin, unpin } from "../../jobs/backup/pin.js";
-import { pinText } from "../../render/backup-policy-text.js";
-import { signedLines, vaultProblemLines } from "../../render/backup-text.js";
-import { wrap } from "../../render/wrap.js";
-import type { Pinned } from "../../jobs/backup/pin-backup.js";
-import { exit, type Session } from "../session.js";
-import type { VaultOptions } from "../vault-options.js";
-import { contextOf } from "../world.js";
+import { pin, unpin } from "../../jobs/backup/pin.ts";
+import { pinText } from "../../render/backup-policy-text.ts";
+import { signedLines, vaultProblemLines } from "../../render/backup-text.ts";
+import { wrap } from "../../render/wrap.ts";
+import type { Pinned } from "../../jobs/backup/pin-backup.ts";
+import { exit, type Session } from "../session.ts";
+import type { VaultOptions } from "../vault-options.ts";
+import { contextOf } from "../world.ts";
 
 export async function runPin(
   session: Session,

@@ -1,12 +1,12 @@
 /** `quorate backup prune`. */
-import { prune } from "../../jobs/backup/prune.js";
-import { vaultProblemLines } from "../../render/backup-text.js";
-import { size } from "../../render/size.js";
-import { table } from "../../render/table.js";
-import { fitted } from "../../render/wrap.js";
-import { exit, type Session } from "../session.js";
-import type { VaultOptions } from "../vault-options.js";
-import { contextOf } from "../world.js";
+import { prune } from "../../jobs/backup/prune.ts";
+import { vaultProblemLines } from "../../render/backup-text.ts";
+import { size } from "../../render/size.ts";
+import { table } from "../../render/table.ts";
+import { fitted } from "../../render/wrap.ts";
+import { exit, type Session } from "../session.ts";
+import type { VaultOptions } from "../vault-options.ts";
+import { contextOf } from "../world.ts";
 
 export async function run(
   session: Session,

@@ -1,9 +1,9 @@
 /** `quorate backup schedule`. The timer only asks whether something is due, so missed and failed runs are caught up. */
-import { demandSchedule, periodic } from "../../data/backup/schedule.js";
-import { runJobVerb, type JobOptions } from "../install-job.js";
-import type { Session } from "../session.js";
-import { keyArguments, type VaultOptions } from "../vault-options.js";
-import { scheduledFile } from "./scheduled-file.js";
+import { demandSchedule, periodic } from "../../data/backup/schedule.ts";
+import { runJobVerb, type JobOptions } from "../install-job.ts";
+import type { Session } from "../session.ts";
+import { keyArguments, type VaultOptions } from "../vault-options.ts";
+import { scheduledFile } from "./scheduled-file.ts";
 
 export async function run(
   session: Session,

@@ -1,11 +1,11 @@
 /** A unit runs without this shell's flags and variables, so its cluster must be in a file. */
-import { QuorateError } from "../../base/errors/errors.js";
-import { joined, repeating } from "../../base/errors/advice.js";
-import { specBehind, type Connection } from "../../cluster-file/connection.js";
-import type { Session } from "../session.js";
-import type { VaultOptions } from "../vault-options.js";
-import { contextOf } from "../world.js";
-import { howToWriteFile } from "../../cluster-file/file-advice.js";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { joined, repeating } from "../../base/errors/advice.ts";
+import { specBehind, type Connection } from "../../cluster-file/connection.ts";
+import type { Session } from "../session.ts";
+import type { VaultOptions } from "../vault-options.ts";
+import { contextOf } from "../world.ts";
+import { howToWriteFile } from "../../cluster-file/file-advice.ts";
 
 export interface ScheduledFile {
   readonly connection: Connection;

@@ -1,27 +1,27 @@
 /** `quorate backup`. */
-import { specBehind, type Connection } from "../../cluster-file/connection.js";
-import { rowsOf } from "../../data/backup/rows.js";
-import { backup as takeBackup } from "../../jobs/backup/backup.js";
-import { pinText, tidiedTexts } from "../../render/backup-policy-text.js";
+import { specBehind, type Connection } from "../../cluster-file/connection.ts";
+import { rowsOf } from "../../data/backup/rows.ts";
+import { backup as takeBackup } from "../../jobs/backup/backup.ts";
+import { pinText, tidiedTexts } from "../../render/backup-policy-text.ts";
 import {
   backupWarnings,
   provenLines,
   signedLines,
   unknownKeyWarning,
   vaultProblemLines,
-} from "../../render/backup-text.js";
-import { elapsed } from "../../render/duration.js";
-import { count } from "../../base/errors/count.js";
-import { size } from "../../render/size.js";
-import { fitted } from "../../render/wrap.js";
-import type { Round } from "../../jobs/backup/options.js";
-import type { ConnectionFlags } from "../connection/flags.js";
-import { followJob } from "../follow-job.js";
-import { exit, type Session } from "../session.js";
-import { type VaultOptions } from "../vault-options.js";
-import { contextOf } from "../world.js";
-import { quorateText } from "../../base/errors/instructions.js";
-import { deviationText } from "../../data/backup/policy.js";
+} from "../../render/backup-text.ts";
+import { elapsed } from "../../render/duration.ts";
+import { count } from "../../base/errors/count.ts";
+import { size } from "../../render/size.ts";
+import { fitted } from "../../render/wrap.ts";
+import type { Round } from "../../jobs/backup/options.ts";
+import type { ConnectionFlags } from "../connection/flags.ts";
+import { followJob } from "../follow-job.ts";
+import { exit, type Session } from "../session.ts";
+import { type VaultOptions } from "../vault-options.ts";
+import { contextOf } from "../world.ts";
+import { quorateText } from "../../base/errors/instructions.ts";
+import { deviationText } from "../../data/backup/policy.ts";
 
 interface Options extends VaultOptions, ConnectionFlags {
   readonly ifDue?: boolean;

@@ -1,14 +1,14 @@
 /** `quorate backup verify [NAME]`. */
-import { count } from "../../base/errors/count.js";
-import { isStale } from "../../data/backup/backup.js";
-import { verify } from "../../jobs/backup/verify.js";
-import { demandOneSource } from "../../jobs/connect/snapshot/source-choice.js";
-import { provenLines, vaultProblemLines } from "../../render/backup-text.js";
-import { followJob } from "../follow-job.js";
-import type { SourceOptions } from "../keys/source.js";
-import { verifyFile } from "../keys/verify-snapshot.js";
-import { exit, type Session } from "../session.js";
-import { contextOf } from "../world.js";
+import { count } from "../../base/errors/count.ts";
+import { isStale } from "../../data/backup/backup.ts";
+import { verify } from "../../jobs/backup/verify.ts";
+import { demandOneSource } from "../../jobs/connect/snapshot/source-choice.ts";
+import { provenLines, vaultProblemLines } from "../../render/backup-text.ts";
+import { followJob } from "../follow-job.ts";
+import type { SourceOptions } from "../keys/source.ts";
+import { verifyFile } from "../keys/verify-snapshot.ts";
+import { exit, type Session } from "../session.ts";
+import { contextOf } from "../world.ts";
 
 export async function run(session: Session, [which]: readonly string[], options: SourceOptions): Promise<number> {
   demandOneSource({ snapshot: options.snapshot, skipHashCheck: options.skipHashCheck, backup: which });

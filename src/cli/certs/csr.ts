@@ -1,10 +1,10 @@
 /** `quorate certs csr`. Only the lines for the cluster file go to standard output. */
 import { basename, join } from "node:path";
-import { requestCertificates } from "../../jobs/certs/csr.js";
-import { wrap } from "../../render/wrap.js";
-import type { SecretOptions } from "../secrets.js";
-import { exit, type Session } from "../session.js";
-import { contextOf } from "../world.js";
+import { requestCertificates } from "../../jobs/certs/csr.ts";
+import { wrap } from "../../render/wrap.ts";
+import type { SecretOptions } from "../secrets.ts";
+import { exit, type Session } from "../session.ts";
+import { contextOf } from "../world.ts";
 
 export async function run(
   session: Session,

@@ -1,8 +1,8 @@
 /** `quorate certs export --out FOLDER`. */
-import { exportCertificates } from "../../jobs/certs/export.js";
-import type { SecretOptions } from "../secrets.js";
-import { exit, type Session } from "../session.js";
-import { contextOf } from "../world.js";
+import { exportCertificates } from "../../jobs/certs/export.ts";
+import type { SecretOptions } from "../secrets.ts";
+import { exit, type Session } from "../session.ts";
+import { contextOf } from "../world.ts";
 
 export async function run(
   session: Session,

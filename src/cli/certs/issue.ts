@@ -1,9 +1,9 @@
 /** `quorate certs issue NAME`. */
-import { issueCertificate, type IssuedCertificate, type IssueOptions } from "../../jobs/certs/issue.js";
-import { wrap } from "../../render/wrap.js";
-import type { SecretOptions } from "../secrets.js";
-import { exit, type Session } from "../session.js";
-import { contextOf } from "../world.js";
+import { issueCertificate, type IssuedCertificate, type IssueOptions } from "../../jobs/certs/issue.ts";
+import { wrap } from "../../render/wrap.ts";
+import type { SecretOptions } from "../secrets.ts";
+import { exit, type Session } from "../session.ts";
+import { contextOf } from "../world.ts";
 
 interface Options extends SecretOptions, Pick<IssueOptions, "commonName" | "days" | "out"> {
   readonly organization?: readonly string[];

@@ -1,11 +1,11 @@
 /** `quorate certs`. */
-import { certificates } from "../../jobs/certs/certs.js";
-import { certsTable } from "../../render/certs-table.js";
-import { needsAttention } from "../../jobs/certs/certificate-rows.js";
-import { targetOfRun } from "../connection/target.js";
-import type { SecretOptions } from "../secrets.js";
-import { exit, type Session } from "../session.js";
-import { contextOf } from "../world.js";
+import { certificates } from "../../jobs/certs/certs.ts";
+import { certsTable } from "../../render/certs-table.ts";
+import { needsAttention } from "../../jobs/certs/certificate-rows.ts";
+import { targetOfRun } from "../connection/target.ts";
+import type { SecretOptions } from "../secrets.ts";
+import { exit, type Session } from "../session.ts";
+import { contextOf } from "../world.ts";
 
 export async function run(
   session: Session,
@@ -13,7 +13,7 @@ export async function run(
   options: SecretOptions & { readonly output?: "wide" },
 ): Promise<number> {
   if (targetOfRun(session).kind === "hosts")
-    return (await import("./on-hosts.js")).listOnHosts(session, options, options.output === "wide");
+    return (await import("./on-hosts.ts")).listOnHosts(session, options, options.output === "wide");
   const context = contextOf(session, options);
   const found = await certificates(context);
   const { name, tls } = await context.readSpec();

@@ -1,18 +1,18 @@
 /** `quorate certs --ssh` and `quorate certs renew --ssh`. */
-import { invocationOf } from "../connection/access.js";
-import { wordsOf } from "../connection/from-flags.js";
-import { certificatesOnHosts } from "../../jobs/certs/on-hosts/list.js";
-import type { CertificateHostsOptions } from "../../jobs/certs/on-hosts/named-hosts.js";
-import { renewCertificatesOnHosts } from "../../jobs/certs/on-hosts/renew.js";
-import { hostCertificateLines, renewalLines, restartLines } from "../../render/host-certificates-text.js";
-import type { HostCertificate } from "../../jobs/certs/on-hosts/report.js";
-import { demandConsent } from "../ask.js";
-import { userLoginOf } from "../connection/user.js";
-import { passwordVariables } from "../connection/variables.js";
-import { leavingSignal } from "../interrupt.js";
-import { secretsOf, type SecretOptions, type Secrets } from "../secrets.js";
-import { exit, type Session } from "../session.js";
-import type { RenewFlags } from "./renew.js";
+import { invocationOf } from "../connection/access.ts";
+import { wordsOf } from "../connection/from-flags.ts";
+import { certificatesOnHosts } from "../../jobs/certs/on-hosts/list.ts";
+import type { CertificateHostsOptions } from "../../jobs/certs/on-hosts/named-hosts.ts";
+import { renewCertificatesOnHosts } from "../../jobs/certs/on-hosts/renew.ts";
+import { hostCertificateLines, renewalLines, restartLines } from "../../render/host-certificates-text.ts";
+import type { HostCertificate } from "../../jobs/certs/on-hosts/report.ts";
+import { demandConsent } from "../ask.ts";
+import { userLoginOf } from "../connection/user.ts";
+import { passwordVariables } from "../connection/variables.ts";
+import { leavingSignal } from "../interrupt.ts";
+import { secretsOf, type SecretOptions, type Secrets } from "../secrets.ts";
+import { exit, type Session } from "../session.ts";
+import type { RenewFlags } from "./renew.ts";
 
 function hostsOf(session: Session, flags: SecretOptions): CertificateHostsOptions & Secrets {
   const { ssh = [], unit, become } = session.access;

@@ -1,13 +1,13 @@
 /** `quorate certs renew [MEMBER…]`. */
-import { QuorateError } from "../../base/errors/errors.js";
-import { renewCertificates } from "../../jobs/certs/renew.js";
-import { targetOfRun } from "../connection/target.js";
-import { followChange } from "../follow-change.js";
-import { printDone } from "../print-result.js";
-import type { SecretOptions } from "../secrets.js";
-import type { Session } from "../session.js";
-import type { ChangeOptions } from "../verb.js";
-import { contextOf } from "../world.js";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { renewCertificates } from "../../jobs/certs/renew.ts";
+import { targetOfRun } from "../connection/target.ts";
+import { followChange } from "../follow-change.ts";
+import { printDone } from "../print-result.ts";
+import type { SecretOptions } from "../secrets.ts";
+import type { Session } from "../session.ts";
+import type { ChangeOptions } from "../verb.ts";
+import { contextOf } from "../world.ts";
 
 export interface RenewFlags extends SecretOptions, ChangeOptions {
   readonly force?: boolean;
@@ -19,7 +19,7 @@ export interface RenewFlags extends SecretOptions, ChangeOptions {
 export async function run(session: Session, named: readonly string[], options: RenewFlags): Promise<number> {
   const members = named.length > 0 ? named : undefined;
   if (targetOfRun(session).kind === "hosts")
-    return (await import("./on-hosts.js")).renewOnHosts(session, members, options);
+    return (await import("./on-hosts.ts")).renewOnHosts(session, members, options);
   if (options.caKey !== undefined)
     throw new QuorateError("E_USAGE", "--ca-key is for the hosts of --ssh", {
       next: "name the hosts with --ssh, or the key under `tls.ca` in the cluster file",

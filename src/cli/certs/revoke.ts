@@ -1,17 +1,17 @@
 /** `quorate certs revoke NAME|SERIAL`. */
-import type { Person } from "../../adapters/pki/authority.js";
-import { quorateText } from "../../base/errors/instructions.js";
-import type { Spec } from "../../cluster-file/spec.js";
-import type { JobEvent } from "../../jobs/events.js";
-import { revokeCertificate, type RevokeOptions } from "../../jobs/certs/revoke.js";
-import { problemLines } from "../../render/error-text.js";
-import { fitted } from "../../render/wrap.js";
-import { followChange } from "../follow-change.js";
-import type { SecretOptions } from "../secrets.js";
-import type { Session } from "../session.js";
-import type { ChangeOptions } from "../verb.js";
-import { contextOf } from "../world.js";
-import { printTrustProblems } from "./trust-problems.js";
+import type { Person } from "../../adapters/pki/authority.ts";
+import { quorateText } from "../../base/errors/instructions.ts";
+import type { Spec } from "../../cluster-file/spec.ts";
+import type { JobEvent } from "../../jobs/events.ts";
+import { revokeCertificate, type RevokeOptions } from "../../jobs/certs/revoke.ts";
+import { problemLines } from "../../render/error-text.ts";
+import { fitted } from "../../render/wrap.ts";
+import { followChange } from "../follow-change.ts";
+import type { SecretOptions } from "../secrets.ts";
+import type { Session } from "../session.ts";
+import type { ChangeOptions } from "../verb.ts";
+import { contextOf } from "../world.ts";
+import { printTrustProblems } from "./trust-problems.ts";
 
 export async function run(
   session: Session,

@@ -1,13 +1,13 @@
 /** `quorate certs rotate-ca`. */
-import { rotateCa, type RotateCaOptions } from "../../jobs/certs/rotate-ca.js";
-import type { JobEvent } from "../../jobs/events.js";
-import { fitted, hanging } from "../../render/wrap.js";
-import { followChange } from "../follow-change.js";
-import type { SecretOptions } from "../secrets.js";
-import type { Session } from "../session.js";
-import type { ChangeOptions } from "../verb.js";
-import { contextOf } from "../world.js";
-import { printTrustProblems } from "./trust-problems.js";
+import { rotateCa, type RotateCaOptions } from "../../jobs/certs/rotate-ca.ts";
+import type { JobEvent } from "../../jobs/events.ts";
+import { fitted, hanging } from "../../render/wrap.ts";
+import { followChange } from "../follow-change.ts";
+import type { SecretOptions } from "../secrets.ts";
+import type { Session } from "../session.ts";
+import type { ChangeOptions } from "../verb.ts";
+import { contextOf } from "../world.ts";
+import { printTrustProblems } from "./trust-problems.ts";
 
 export async function run(
   session: Session,

@@ -1,8 +1,8 @@
-import type { Problem } from "../../engine/plan/plan.js";
-import type { ChangeResult } from "../../jobs/run/result.js";
-import { problemListLines } from "../../render/error-text.js";
-import { codeOf } from "../print-result.js";
-import type { Session } from "../session.js";
+import type { Problem } from "../../engine/plan/plan.ts";
+import type { ChangeResult } from "../../jobs/run/result.ts";
+import { problemListLines } from "../../render/error-text.ts";
+import { codeOf } from "../print-result.ts";
+import type { Session } from "../session.ts";
 
 /** After a change of CAs or revocations that was done in part. @returns the exit code */
 export function printTrustProblems(session: Session, result: ChangeResult): number {

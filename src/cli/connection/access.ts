@@ -1,21 +1,21 @@
 /** The target of a run → the access to its cluster. Prints which cluster it is. */
 import { existsSync } from "node:fs";
 import { resolve } from "node:path";
-import { QuorateError } from "../../base/errors/errors.js";
-import { endpointIn } from "../../cluster-file/connection-to.js";
-import { specBehind, type Connection } from "../../cluster-file/connection.js";
-import type { UserLogin } from "../../cluster-file/login.js";
-import type { Access } from "../../jobs/connect/cluster-source.js";
-import type { ClusterOptions } from "../../jobs/connect/context.js";
-import { fitted } from "../../render/wrap.js";
-import { fileWords, type Session } from "../session.js";
-import type { AccessFlags } from "./flags.js";
-import { connectionFromFlags, timeoutsOf, wordsOf, type Chosen } from "./from-flags.js";
-import { isUnderSudo } from "./sudo.js";
-import { targetOfRun } from "./target.js";
-import { userLoginOf } from "./user.js";
-import { passwordVariables } from "./variables.js";
-import type { Invocation } from "../../base/errors/advised-command.js";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { endpointIn } from "../../cluster-file/connection-to.ts";
+import { specBehind, type Connection } from "../../cluster-file/connection.ts";
+import type { UserLogin } from "../../cluster-file/login.ts";
+import type { Access } from "../../jobs/connect/cluster-source.ts";
+import type { ClusterOptions } from "../../jobs/connect/context.ts";
+import { fitted } from "../../render/wrap.ts";
+import { fileWords, type Session } from "../session.ts";
+import type { AccessFlags } from "./flags.ts";
+import { connectionFromFlags, timeoutsOf, wordsOf, type Chosen } from "./from-flags.ts";
+import { isUnderSudo } from "./sudo.ts";
+import { targetOfRun } from "./target.ts";
+import { userLoginOf } from "./user.ts";
+import { passwordVariables } from "./variables.ts";
+import type { Invocation } from "../../base/errors/advised-command.ts";
 
 /** A verb may open several contexts, but asks for a password and names the cluster only once. */
 interface Memory {
@@ -77,9 +77,9 @@ export function accessOf(session: Session, secrets: Pick<ClusterOptions, "sudoPa
     case "endpoints":
       return { connect: once(connectionFromFlags) };
     case "workload":
-      return { connect: once(async () => (await import("./of-workload.js")).connectionOfWorkload(session)) };
+      return { connect: once(async () => (await import("./of-workload.ts")).connectionOfWorkload(session)) };
     case "hosts":
-      return { connect: once(async () => (await import("./of-hosts.js")).connectionOfHosts(session, secrets)) };
+      return { connect: once(async () => (await import("./of-hosts.ts")).connectionOfHosts(session, secrets)) };
     case "this-machine":
       return { connect: once(searchHere) };
     case "file":
@@ -155,7 +155,7 @@ function variablesNameOther({ terminal: { env } }: Session, { members }: Connect
 }
 
 const searchHere = async (session: Session): Promise<Chosen> =>
-  (await import("../here/connection.js")).connectionHere(session);
+  (await import("../here/connection.ts")).connectionHere(session);
 
 async function connectAndName(session: Session, choose: (session: Session) => Promise<Chosen>): Promise<Connection> {
   const { connection: chosen, origin, title, notes } = await choose(session);

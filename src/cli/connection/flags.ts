@@ -1,8 +1,8 @@
 /** etcdctl's flags, for the verbs that work without a cluster file. */
 import { InvalidArgumentError, Option, type Command } from "commander";
-import type { HostsRequest } from "../../cluster-file/machines.js";
-import type { WorkloadRequest } from "../../cluster-file/workload.js";
-import { collect, seconds } from "../verb.js";
+import type { HostsRequest } from "../../cluster-file/machines.ts";
+import type { WorkloadRequest } from "../../cluster-file/workload.ts";
+import { collect, seconds } from "../verb.ts";
 
 export const presets = ["kubeadm", "k3s", "rke2", "talos"] as const;
 

@@ -1,11 +1,11 @@
 /** Flags and variables → Connection. A flag wins over a preset, and both win over a variable. */
-import { connectionTo } from "../../cluster-file/connection-to.js";
-import type { Connection, ConnectionTimeouts } from "../../cluster-file/connection.js";
-import { discoverEndpoints } from "../../world/discovery.js";
-import type { Session } from "../session.js";
-import { accessOptions, type AccessFlags } from "./flags.js";
-import { userLoginOf } from "./user.js";
-import { flagsInVariables } from "./variables.js";
+import { connectionTo } from "../../cluster-file/connection-to.ts";
+import type { Connection, ConnectionTimeouts } from "../../cluster-file/connection.ts";
+import { discoverEndpoints } from "../../world/discovery.ts";
+import type { Session } from "../session.ts";
+import { accessOptions, type AccessFlags } from "./flags.ts";
+import { userLoginOf } from "./user.ts";
+import { flagsInVariables } from "./variables.ts";
 
 export interface Chosen {
   readonly connection: Connection;
@@ -30,7 +30,7 @@ export async function connectionFromFlags(session: Session, name?: string): Prom
   const { cwd, env } = session.terminal;
   const flags = session.access;
   const variables = flagsInVariables(env, flags);
-  const preset = flags.preset && (await import("../../jobs/connect/here/presets.js")).findPreset(flags.preset);
+  const preset = flags.preset && (await import("../../jobs/connect/here/presets.ts")).findPreset(flags.preset);
   const settings: AccessFlags = { ...variables, ...preset, ...flags };
   const { endpoints, origin, serverName } = await findEndpoints(session, settings);
   // The metrics of a preset are those of its own endpoint.

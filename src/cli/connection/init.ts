@@ -1,20 +1,20 @@
 /** `quorate init --endpoints …`: write a connection file. Nothing is dialled, so the cluster may be down. */
 import { statSync } from "node:fs";
 import { resolve } from "node:path";
-import { count } from "../../base/errors/count.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import { writeConnection } from "../../cluster-file/connection-file/write.js";
-import type { Connection } from "../../cluster-file/connection.js";
-import { readConnectionText } from "../../cluster-file/load-connection.js";
-import { fitted } from "../../render/wrap.js";
-import { openClusterApi } from "../../world/open.js";
-import { exit, type Session } from "../session.js";
-import { createClusterFile } from "../write-cluster-file.js";
-import { connectionFromFlags } from "./from-flags.js";
-import { flagTarget, targetOfRun } from "./target.js";
-import { flagsInVariables } from "./variables.js";
-import { quorateText } from "../../base/errors/instructions.js";
-import { invocationOfFile } from "./access.js";
+import { count } from "../../base/errors/count.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { writeConnection } from "../../cluster-file/connection-file/write.ts";
+import type { Connection } from "../../cluster-file/connection.ts";
+import { readConnectionText } from "../../cluster-file/load-connection.ts";
+import { fitted } from "../../render/wrap.ts";
+import { openClusterApi } from "../../world/open.ts";
+import { exit, type Session } from "../session.ts";
+import { createClusterFile } from "../write-cluster-file.ts";
+import { connectionFromFlags } from "./from-flags.ts";
+import { flagTarget, targetOfRun } from "./target.ts";
+import { flagsInVariables } from "./variables.ts";
+import { quorateText } from "../../base/errors/instructions.ts";
+import { invocationOfFile } from "./access.ts";
 
 export async function initConnection(
   session: Session,
@@ -36,9 +36,9 @@ export async function initConnection(
 async function connectionToWrite(session: Session, name?: string, passwordFile?: string): Promise<Connection> {
   // `--file` names what is written.
   const { kind } = targetOfRun({ ...session, fileFrom: "default" });
-  if (kind === "workload") return (await import("./of-workload.js")).connectionSeeking(session, name, passwordFile);
+  if (kind === "workload") return (await import("./of-workload.ts")).connectionSeeking(session, name, passwordFile);
   if (kind === "this-machine")
-    return (await (await import("../here/connection.js")).connectionHere(session)).connection;
+    return (await (await import("../here/connection.ts")).connectionHere(session)).connection;
   return (await connectionFromFlags(session, name)).connection;
 }
 

@@ -1,7 +1,7 @@
 /** The backup locations, keys and password files of a command line, for the commands that it advises. */
 import type { Command } from "commander";
-import { keyFlags, repeatedFlags } from "../../base/errors/repeated-flags.js";
-import { callOf } from "../parser/tree.js";
+import { keyFlags, repeatedFlags } from "../../base/errors/repeated-flags.ts";
+import { callOf } from "../parser/tree.ts";
 
 /** Such a path, as from `<(…)`, leads nowhere in the next command. */
 const descriptor = /^\/(?:dev\/(?:stdin$|fd\/)|proc\/self\/fd\/)/;

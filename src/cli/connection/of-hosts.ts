@@ -1,11 +1,11 @@
 /** `--ssh` → Connection. The flags for a login win over the members' own files. */
-import { loginOf } from "../../cluster-file/connection-to.js";
-import type { ClusterOptions } from "../../jobs/connect/context.js";
-import { findOnHosts } from "../../jobs/connect/machines/on-hosts.js";
-import type { Session } from "../session.js";
-import { timeoutsOf, wordsOf, type Chosen } from "./from-flags.js";
-import { userLoginOf } from "./user.js";
-import { passwordVariables } from "./variables.js";
+import { loginOf } from "../../cluster-file/connection-to.ts";
+import type { ClusterOptions } from "../../jobs/connect/context.ts";
+import { findOnHosts } from "../../jobs/connect/machines/on-hosts.ts";
+import type { Session } from "../session.ts";
+import { timeoutsOf, wordsOf, type Chosen } from "./from-flags.ts";
+import { userLoginOf } from "./user.ts";
+import { passwordVariables } from "./variables.ts";
 
 /** @throws QuorateError E_USAGE, E_NO_TERMINAL, and those of `findOnHosts` */
 export async function connectionOfHosts(

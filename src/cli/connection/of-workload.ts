@@ -1,17 +1,17 @@
 /** `--kube` and `--container` → Connection. The flags for a login win over what is found in the members. */
 import { resolve } from "node:path";
-import { QuorateError } from "../../base/errors/errors.js";
-import { passwordIn } from "../../cluster-file/connection-file/password.js";
-import { loginOf } from "../../cluster-file/connection-to.js";
-import type { Connection } from "../../cluster-file/connection.js";
-import type { WorkloadRequest } from "../../cluster-file/workload.js";
-import { findWorkload } from "../../jobs/connect/workload/find-workload.js";
-import type { Session } from "../session.js";
-import type { AccessFlags } from "./flags.js";
-import { timeoutsOf, wordsOf, type Chosen } from "./from-flags.js";
-import { flagTarget } from "./target.js";
-import { userLoginOf } from "./user.js";
-import { passwordVariables } from "./variables.js";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { passwordIn } from "../../cluster-file/connection-file/password.ts";
+import { loginOf } from "../../cluster-file/connection-to.ts";
+import type { Connection } from "../../cluster-file/connection.ts";
+import type { WorkloadRequest } from "../../cluster-file/workload.ts";
+import { findWorkload } from "../../jobs/connect/workload/find-workload.ts";
+import type { Session } from "../session.ts";
+import type { AccessFlags } from "./flags.ts";
+import { timeoutsOf, wordsOf, type Chosen } from "./from-flags.ts";
+import { flagTarget } from "./target.ts";
+import { userLoginOf } from "./user.ts";
+import { passwordVariables } from "./variables.ts";
 
 /** @throws QuorateError E_USAGE, E_NO_TERMINAL, and those of `findWorkload` */
 export async function connectionOfWorkload(session: Session): Promise<Chosen> {

@@ -1,9 +1,9 @@
 import type { CommanderError } from "commander";
-import { QuorateError } from "../../base/errors/errors.js";
-import { needsHosts } from "../../cluster-file/needs-hosts.js";
-import { hintFor } from "../parser/hints.js";
-import type { Tree } from "../parser/tree.js";
-import { messageWithoutPasswords } from "./passwords.js";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { needsHosts } from "../../cluster-file/needs-hosts.ts";
+import { hintFor } from "../parser/hints.ts";
+import type { Tree } from "../parser/tree.ts";
+import { messageWithoutPasswords } from "./passwords.ts";
 
 /** What to report when the parser refuses a command line. */
 export function parserFailure(error: CommanderError, argv: readonly string[], tree: Tree | undefined): Error {

@@ -1,16 +1,16 @@
 /** An advised command works only with the flags that have named the cluster and the vaults. */
 import { existsSync } from "node:fs";
 import { resolve } from "node:path";
-import { QuorateError, QuorateErrors } from "../../base/errors/errors.js";
-import { instructionsFor } from "../../platforms/instructions.js";
-import { siteOfCluster } from "../../platforms/of-cluster.js";
-import type { Site } from "../../platforms/site.js";
-import { fileWords, type Session } from "../session.js";
-import type { Verb } from "../verb.js";
-import { clusterOfRun } from "./access.js";
-import { wordsOf } from "./from-flags.js";
-import { isUnderSudo } from "./sudo.js";
-import { flagTarget } from "./target.js";
+import { QuorateError, QuorateErrors } from "../../base/errors/errors.ts";
+import { instructionsFor } from "../../platforms/instructions.ts";
+import { siteOfCluster } from "../../platforms/of-cluster.ts";
+import type { Site } from "../../platforms/site.ts";
+import { fileWords, type Session } from "../session.ts";
+import type { Verb } from "../verb.ts";
+import { clusterOfRun } from "./access.ts";
+import { wordsOf } from "./from-flags.ts";
+import { isUnderSudo } from "./sudo.ts";
+import { flagTarget } from "./target.ts";
 
 /** Gives the remedies of what a verb has thrown their words. */
 export function adviseOn(thrown: unknown, session: Session, verb: Verb): void {

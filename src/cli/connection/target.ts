@@ -1,10 +1,10 @@
 /** What names the cluster of a run: flags, a file, variables or a search of this machine, in this order. */
 import { existsSync } from "node:fs";
 import { resolve } from "node:path";
-import { QuorateError } from "../../base/errors/errors.js";
-import type { Session } from "../session.js";
-import type { AccessFlags } from "./flags.js";
-import { variablesNameCluster } from "./variables.js";
+import { QuorateError } from "../../base/errors/errors.ts";
+import type { Session } from "../session.ts";
+import type { AccessFlags } from "./flags.ts";
+import { variablesNameCluster } from "./variables.ts";
 
 export interface FlagTarget {
   readonly kind: "this-machine" | "hosts" | "workload" | "endpoints";

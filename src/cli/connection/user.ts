@@ -1,10 +1,10 @@
 /** The login by password or token, from flags, variables, a file or a prompt. */
-import { Secret } from "../../adapters/pki/secret.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import type { UserLogin } from "../../cluster-file/login.js";
-import { obtainSecret } from "../secrets.js";
-import type { Session } from "../session.js";
-import type { AccessFlags } from "./flags.js";
+import { Secret } from "../../adapters/pki/secret.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import type { UserLogin } from "../../cluster-file/login.ts";
+import { obtainSecret } from "../secrets.ts";
+import type { Session } from "../session.ts";
+import type { AccessFlags } from "./flags.ts";
 
 /**
  * As in etcdctl, a separate password makes a colon a part of the name. Flags win over variables.

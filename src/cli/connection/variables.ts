@@ -1,8 +1,8 @@
 /** The ETCDCTL_* variables. Each has the name and the values of a flag, and an empty one counts as not set. */
 import { InvalidArgumentError, type Option } from "commander";
-import { QuorateError } from "../../base/errors/errors.js";
-import type { Terminal } from "../terminal.js";
-import { accessOptions, placeOptions, type AccessFlags } from "./flags.js";
+import { QuorateError } from "../../base/errors/errors.ts";
+import type { Terminal } from "../terminal.ts";
+import { accessOptions, placeOptions, type AccessFlags } from "./flags.ts";
 
 const variableOf = (option: Option): string | undefined => {
   if (option.name() === "password-file") return "QUORATE_PASSWORD_FILE";

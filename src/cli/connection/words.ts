@@ -1,5 +1,5 @@
 /** Accepts etcdctl's way to write its flags: before the verb, and switches whose value follows only after "=". */
-import { accessOptions } from "./flags.js";
+import { accessOptions } from "./flags.ts";
 
 export function withEtcdctlHabits(argv: readonly string[]): string[] {
   const options = accessOptions();

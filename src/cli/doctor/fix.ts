@@ -1,26 +1,26 @@
 /** `quorate doctor --fix`. */
-import { hasEnded } from "../../jobs/run/result.js";
-import type { JobEvent } from "../../jobs/events.js";
-import { fix, type FixResult } from "../../jobs/doctor/fix.js";
-import { doctorLines } from "../../render/doctor-text.js";
-import { planLines } from "../../render/plan-text.js";
-import { noRepairLines, repairJson, repairLines } from "../../render/repair-text.js";
-import { planJson } from "../../render/run-json.js";
-import { fitted } from "../../render/wrap.js";
-import { changedSession } from "../connection/access.js";
-import { forRepair } from "../connection/for-repair.js";
-import type { ConnectionFlags } from "../connection/flags.js";
-import { followChange } from "../follow-change.js";
-import type { OnEvent } from "../follow-job.js";
-import { printResult } from "../print-result.js";
-import { printDiagnosis, printSurvivor } from "../recovery-view.js";
-import { restoreView } from "../restore-view.js";
-import type { SecretOptions } from "../secrets.js";
-import type { Session } from "../session.js";
-import type { NameOptions } from "../typed-name.js";
-import type { VaultOptions } from "../vault-options.js";
-import type { ChangeOptions } from "../verb.js";
-import { contextOf } from "../world.js";
+import { hasEnded } from "../../jobs/run/result.ts";
+import type { JobEvent } from "../../jobs/events.ts";
+import { fix, type FixResult } from "../../jobs/doctor/fix.ts";
+import { doctorLines } from "../../render/doctor-text.ts";
+import { planLines } from "../../render/plan-text.ts";
+import { noRepairLines, repairJson, repairLines } from "../../render/repair-text.ts";
+import { planJson } from "../../render/run-json.ts";
+import { fitted } from "../../render/wrap.ts";
+import { changedSession } from "../connection/access.ts";
+import { forRepair } from "../connection/for-repair.ts";
+import type { ConnectionFlags } from "../connection/flags.ts";
+import { followChange } from "../follow-change.ts";
+import type { OnEvent } from "../follow-job.ts";
+import { printResult } from "../print-result.ts";
+import { printDiagnosis, printSurvivor } from "../recovery-view.ts";
+import { restoreView } from "../restore-view.ts";
+import type { SecretOptions } from "../secrets.ts";
+import type { Session } from "../session.ts";
+import type { NameOptions } from "../typed-name.ts";
+import type { VaultOptions } from "../vault-options.ts";
+import type { ChangeOptions } from "../verb.ts";
+import { contextOf } from "../world.ts";
 
 export interface FixFlags extends SecretOptions, ConnectionFlags, VaultOptions, ChangeOptions, NameOptions {
   readonly dryRun?: boolean;

@@ -1,9 +1,9 @@
 /** `quorate doctor --measure`. */
-import { measure } from "../../jobs/doctor/measure.js";
-import { isFit, measurementJson, measurementLines } from "../../render/measurement-text.js";
-import type { SecretOptions } from "../secrets.js";
-import { exit, type Session } from "../session.js";
-import { contextOf } from "../world.js";
+import { measure } from "../../jobs/doctor/measure.ts";
+import { isFit, measurementJson, measurementLines } from "../../render/measurement-text.ts";
+import type { SecretOptions } from "../secrets.ts";
+import { exit, type Session } from "../session.ts";
+import { contextOf } from "../world.ts";
 
 /** @returns the exit code */
 export async function printMeasurement(

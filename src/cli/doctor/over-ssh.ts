@@ -1,13 +1,13 @@
 /** `doctor --ssh` without another name for the cluster: the hosts name it, as they do for a repair. */
-import { QuorateError } from "../../base/errors/errors.js";
-import { asFailure } from "../../data/backup/failure.js";
-import { doctor } from "../../jobs/doctor/doctor.js";
-import type { DoctorOptions } from "../../jobs/doctor/options.js";
-import type { Examination } from "../../jobs/doctor/examination.js";
-import { changedSession } from "../connection/access.js";
-import type { Session } from "../session.js";
-import { contextOf } from "../world.js";
-import type { FixFlags } from "./fix.js";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { asFailure } from "../../data/backup/failure.ts";
+import { doctor } from "../../jobs/doctor/doctor.ts";
+import type { DoctorOptions } from "../../jobs/doctor/options.ts";
+import type { Examination } from "../../jobs/doctor/examination.ts";
+import { changedSession } from "../connection/access.ts";
+import type { Session } from "../session.ts";
+import { contextOf } from "../world.ts";
+import type { FixFlags } from "./fix.ts";
 
 /** @returns undefined when the members cannot be asked in this way, so that their hosts are all there is to read */
 export async function examineOverSsh(

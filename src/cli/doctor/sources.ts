@@ -4,12 +4,12 @@ import { existsSync, fstatSync } from "node:fs";
 import { resolve } from "node:path";
 import type { Readable } from "node:stream";
 import { setTimeout as delay } from "node:timers/promises";
-import { fitted } from "../../render/wrap.js";
-import type { LogInput } from "../../jobs/doctor/read-logs.js";
-import { flagTarget } from "../connection/target.js";
-import { variablesNameCluster } from "../connection/variables.js";
-import type { Session } from "../session.js";
-import { hasWriterBeside, isInputOfShell } from "./input-owner.js";
+import { fitted } from "../../render/wrap.ts";
+import type { LogInput } from "../../jobs/doctor/read-logs.ts";
+import { flagTarget } from "../connection/target.ts";
+import { variablesNameCluster } from "../connection/variables.ts";
+import type { Session } from "../session.ts";
+import { hasWriterBeside, isInputOfShell } from "./input-owner.ts";
 
 /** Beside files, a cluster is asked only when the command line names it: the default one may be another. */
 export const namesCluster = (session: Session): boolean =>

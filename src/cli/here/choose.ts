@@ -1,10 +1,10 @@
 /** The cluster of this machine, for a command line that names none, or names it with `--here`. */
 import { existsSync } from "node:fs";
-import { QuorateError } from "../../base/errors/errors.js";
-import { byHand, withoutCluster } from "../../base/errors/advice.js";
-import { atUsualPort, clustersHere, offerOf, type Choice, type Search } from "../../jobs/connect/here/here.js";
-import type { Session } from "../session.js";
-import { several } from "./several.js";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { byHand, withoutCluster } from "../../base/errors/advice.ts";
+import { atUsualPort, clustersHere, offerOf, type Choice, type Search } from "../../jobs/connect/here/here.ts";
+import type { Session } from "../session.ts";
+import { several } from "./several.ts";
 
 /** A run searches once, whichever of its sessions asks. */
 const searches = new WeakMap<Session["terminal"], Promise<Search>>();

@@ -1,11 +1,11 @@
 /** What was found on this machine → Connection. The flags for a login win over the member's own files. */
-import type { ConnectionRequest } from "../../cluster-file/connection-to.js";
-import { connectionToChoice } from "../../jobs/connect/here/here.js";
-import { timeoutsOf, wordsOf, type Chosen } from "../connection/from-flags.js";
-import { userLoginOf } from "../connection/user.js";
-import { flagsInVariables } from "../connection/variables.js";
-import type { Session } from "../session.js";
-import { chooseHere } from "./choose.js";
+import type { ConnectionRequest } from "../../cluster-file/connection-to.ts";
+import { connectionToChoice } from "../../jobs/connect/here/here.ts";
+import { timeoutsOf, wordsOf, type Chosen } from "../connection/from-flags.ts";
+import { userLoginOf } from "../connection/user.ts";
+import { flagsInVariables } from "../connection/variables.ts";
+import type { Session } from "../session.ts";
+import { chooseHere } from "./choose.ts";
 
 /** @throws as `chooseHere` */
 export async function connectionHere(session: Session): Promise<Chosen> {

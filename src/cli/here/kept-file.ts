@@ -1,8 +1,8 @@
 /** A member of this machine that a repair of an earlier release has taken over keeps its cluster file. */
-import { isInForce, keptFileOf } from "../../jobs/connect/here/kept-file.js";
-import { changedSession, printCluster } from "../connection/access.js";
-import type { Session } from "../session.js";
-import { searchHere } from "./choose.js";
+import { isInForce, keptFileOf } from "../../jobs/connect/here/kept-file.ts";
+import { changedSession, printCluster } from "../connection/access.ts";
+import type { Session } from "../session.ts";
+import { searchHere } from "./choose.ts";
 
 /** @returns the same session, unless the only member of this machine has such a file */
 export async function withKeptFile(session: Session): Promise<Session> {

@@ -1,7 +1,7 @@
 /** The error for a machine with several etcd, which offers them cluster by cluster. */
-import { adviceWord } from "../../base/errors/advice.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import type { Offer } from "../../jobs/connect/here/here.js";
+import { adviceWord } from "../../base/errors/advice.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import type { Offer } from "../../jobs/connect/here/here.ts";
 
 /** Clusters that began with the same settings have the same ID, and then their members have the same IDs too. */
 function byCluster(offers: readonly Offer[]): Offer[][] {

@@ -1,11 +1,11 @@
 /** `quorate du --watch`. */
-import { activity, type ActivityOptions } from "../../jobs/keys/activity.js";
-import { activityJson, activityLines } from "../../render/activity-text.js";
-import type { ConnectionFlags } from "../connection/flags.js";
-import { onInterrupt } from "../interrupt.js";
-import { exit, type Session } from "../session.js";
-import type { VaultOptions } from "../vault-options.js";
-import { contextOf } from "../world.js";
+import { activity, type ActivityOptions } from "../../jobs/keys/activity.ts";
+import { activityJson, activityLines } from "../../render/activity-text.ts";
+import type { ConnectionFlags } from "../connection/flags.ts";
+import { onInterrupt } from "../interrupt.ts";
+import { exit, type Session } from "../session.ts";
+import type { VaultOptions } from "../vault-options.ts";
+import { contextOf } from "../world.ts";
 
 /** Ctrl-C ends the watch early, and prints what was seen. @returns the exit code */
 export async function printActivity(

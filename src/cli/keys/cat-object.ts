@@ -1,14 +1,14 @@
 /** `quorate keys get KEY -o yaml|json`. */
 import { Document, Scalar, visit } from "yaml";
-import type { KeyValue } from "../../adapters/etcd/keys/api.js";
-import { keyText } from "../../data/keys/key-text.js";
-import { decodeObject, type DecodedObject } from "../../data/kubernetes/decode/decode-object.js";
-import { objectAt, stringifyJson, without, type JsonObject } from "../../data/kubernetes/json.js";
-import { isSecret, maskSecret } from "../../data/kubernetes/secrets.js";
-import { escapeActing, unicodeEscape } from "../../render/printable.js";
-import { hanging } from "../../render/wrap.js";
-import { exit, type Session } from "../session.js";
-import { written } from "./output.js";
+import type { KeyValue } from "../../adapters/etcd/keys/api.ts";
+import { keyText } from "../../data/keys/key-text.ts";
+import { decodeObject, type DecodedObject } from "../../data/kubernetes/decode/decode-object.ts";
+import { objectAt, stringifyJson, without, type JsonObject } from "../../data/kubernetes/json.ts";
+import { isSecret, maskSecret } from "../../data/kubernetes/secrets.ts";
+import { escapeActing, unicodeEscape } from "../../render/printable.ts";
+import { hanging } from "../../render/wrap.ts";
+import { exit, type Session } from "../session.ts";
+import { written } from "./output.ts";
 
 export interface ObjectOutput {
   readonly output?: "yaml" | "json";

@@ -1,13 +1,13 @@
 /** `quorate keys get KEY`. */
-import { byHand, withoutCluster } from "../../base/errors/advice.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import { stateOf } from "../../data/keys/differences.js";
-import { bytesField, parseKey } from "../../data/keys/key-text.js";
-import { keyJson } from "../../render/key-lines.js";
-import { exit, type Session } from "../session.js";
-import type { ObjectOutput } from "./cat-object.js";
-import { written } from "./output.js";
-import { sourceOf, withKeys, type SourceOptions } from "./source.js";
+import { byHand, withoutCluster } from "../../base/errors/advice.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { stateOf } from "../../data/keys/differences.ts";
+import { bytesField, parseKey } from "../../data/keys/key-text.ts";
+import { keyJson } from "../../render/key-lines.ts";
+import { exit, type Session } from "../session.ts";
+import type { ObjectOutput } from "./cat-object.ts";
+import { written } from "./output.ts";
+import { sourceOf, withKeys, type SourceOptions } from "./source.ts";
 
 export async function run(
   session: Session,
@@ -30,7 +30,7 @@ export async function run(
             ? undefined
             : [byHand`list its keys with ${withoutCluster("keys", "ls", "--snapshot", options.snapshot)}`],
       });
-    if (options.output !== undefined) return (await import("./cat-object.js")).printObject(session, kv, options);
+    if (options.output !== undefined) return (await import("./cat-object.ts")).printObject(session, kv, options);
     if (session.json) session.answer({ ...keyJson(kv.key, stateOf(kv)), ...bytesField("value", kv.value) });
     // A terminal must not get control characters; a file or a pipe gets the exact bytes.
     else if ("isTTY" in session.terminal.out) session.print(Buffer.from(kv.value).toString());

@@ -1,15 +1,15 @@
 /** Reads a backup or the running cluster. It is loaded only for these, so that a file is read sooner. */
-import type { KeySet } from "../../data/keys/key-set.js";
-import type { Usage } from "../../data/keys/usage/usage.js";
-import { du, type DuOptions } from "../../jobs/keys/du.js";
-import { readKeys, type ReadKeysOptions } from "../../jobs/keys/read-keys.js";
-import { readCheckedKeys, revisionInCluster } from "../../jobs/keys/revision-source.js";
-import type { ConnectionFlags } from "../connection/flags.js";
-import { followJob, type OnEvent } from "../follow-job.js";
-import type { Session } from "../session.js";
-import type { VaultOptions } from "../vault-options.js";
-import { contextOf } from "../world.js";
-import { printSourceEvent } from "./source-events.js";
+import type { KeySet } from "../../data/keys/key-set.ts";
+import type { Usage } from "../../data/keys/usage/usage.ts";
+import { du, type DuOptions } from "../../jobs/keys/du.ts";
+import { readKeys, type ReadKeysOptions } from "../../jobs/keys/read-keys.ts";
+import { readCheckedKeys, revisionInCluster } from "../../jobs/keys/revision-source.ts";
+import type { ConnectionFlags } from "../connection/flags.ts";
+import { followJob, type OnEvent } from "../follow-job.ts";
+import type { Session } from "../session.ts";
+import type { VaultOptions } from "../vault-options.ts";
+import { contextOf } from "../world.ts";
+import { printSourceEvent } from "./source-events.ts";
 
 type Flags = VaultOptions & ConnectionFlags;
 

@@ -1,9 +1,9 @@
 /** What the undoing of a deletion reports. */
-import type { Deletion } from "../../data/undo/deletion-report.js";
-import type { JobEvent } from "../../jobs/events.js";
-import { deletionLines, deletionsJson, possibleValueLines, shortfallLines } from "../../render/deletion-lines.js";
-import { fitted } from "../../render/wrap.js";
-import { exit, type Session } from "../session.js";
+import type { Deletion } from "../../data/undo/deletion-report.ts";
+import type { JobEvent } from "../../jobs/events.ts";
+import { deletionLines, deletionsJson, possibleValueLines, shortfallLines } from "../../render/deletion-lines.ts";
+import { fitted } from "../../render/wrap.ts";
+import { exit, type Session } from "../session.ts";
 
 export function printDeletionEvent(session: Session, event: JobEvent): void {
   const note = (text: string): void => session.note(...fitted([text], session.layout.width));

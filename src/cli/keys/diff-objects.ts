@@ -1,13 +1,13 @@
 /** `quorate keys diff --namespace NAME`. */
-import type { KeySet } from "../../data/keys/key-set.js";
-import { objectDifferences, type ObjectDifferenceOptions } from "../../data/kubernetes/object-differences.js";
-import { changesJson, fieldLines } from "../../render/field-lines.js";
-import { differenceJson, differenceSign } from "../../render/key-lines.js";
-import { keyText } from "../../data/keys/key-text.js";
-import { objectKeyJson } from "../../render/object-lines.js";
-import { jsonText } from "../../render/printable.js";
-import { format, type Session } from "../session.js";
-import { printEach } from "./output.js";
+import type { KeySet } from "../../data/keys/key-set.ts";
+import { objectDifferences, type ObjectDifferenceOptions } from "../../data/kubernetes/object-differences.ts";
+import { changesJson, fieldLines } from "../../render/field-lines.ts";
+import { differenceJson, differenceSign } from "../../render/key-lines.ts";
+import { keyText } from "../../data/keys/key-text.ts";
+import { objectKeyJson } from "../../render/object-lines.ts";
+import { jsonText } from "../../render/printable.ts";
+import { format, type Session } from "../session.ts";
+import { printEach } from "./output.ts";
 
 /** @returns their number */
 export function printObjectDifferences(

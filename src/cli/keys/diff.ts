@@ -1,14 +1,14 @@
 /** `quorate keys diff [FROM] [TO]`. */
-import { QuorateError } from "../../base/errors/errors.js";
-import { keyDifferences } from "../../data/keys/differences.js";
-import type { KeySet } from "../../data/keys/key-set.js";
-import { parseKey } from "../../data/keys/key-text.js";
-import { parseMoment } from "../moment-options.js";
-import { exit, type Session } from "../session.js";
-import { isPath } from "./from-option.js";
-import { objectChoiceOf, type ObjectOptions } from "./object-options.js";
-import { printDifferences } from "./output.js";
-import { isLiving, living, withKeys, type KeySource, type ReadingOptions } from "./source.js";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { keyDifferences } from "../../data/keys/differences.ts";
+import type { KeySet } from "../../data/keys/key-set.ts";
+import { parseKey } from "../../data/keys/key-text.ts";
+import { parseMoment } from "../moment-options.ts";
+import { exit, type Session } from "../session.ts";
+import { isPath } from "./from-option.ts";
+import { objectChoiceOf, type ObjectOptions } from "./object-options.ts";
+import { printDifferences } from "./output.ts";
+import { isLiving, living, withKeys, type KeySource, type ReadingOptions } from "./source.ts";
 
 interface DiffOptions extends ReadingOptions, ObjectOptions {
   readonly snapshot?: readonly string[];
@@ -32,7 +32,7 @@ export async function run(session: Session, words: readonly string[], options: D
   const prefix = parseKey(options.prefix ?? "");
   async function print(before: KeySet, after: KeySet): Promise<number> {
     if (objects === undefined) return printDifferences(session, keyDifferences(before, after, prefix));
-    const { printObjectDifferences } = await import("./diff-objects.js");
+    const { printObjectDifferences } = await import("./diff-objects.ts");
     return printObjectDifferences(session, before, after, { ...objects, prefix, allKinds, showSecrets });
   }
   const count = await withSide(earlier, (before) => withSide(later, (after) => print(before, after)));

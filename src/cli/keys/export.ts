@@ -2,14 +2,14 @@
 import { open, rm } from "node:fs/promises";
 import { resolve } from "node:path";
 import { pipeline } from "node:stream/promises";
-import { QuorateError } from "../../base/errors/errors.js";
-import { ignoreFileInGit } from "../../base/files/git-ignore.js";
-import { exportKeys } from "../../data/keys/export-keys.js";
-import { keyText, parseKey } from "../../data/keys/key-text.js";
-import { jsonText } from "../../render/printable.js";
-import { exit, type Session } from "../session.js";
-import { chunksOf, printEach } from "./output.js";
-import { living, sourceOf, withKeys, type SourceOptions } from "./source.js";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { ignoreFileInGit } from "../../base/files/git-ignore.ts";
+import { exportKeys } from "../../data/keys/export-keys.ts";
+import { keyText, parseKey } from "../../data/keys/key-text.ts";
+import { jsonText } from "../../render/printable.ts";
+import { exit, type Session } from "../session.ts";
+import { chunksOf, printEach } from "./output.ts";
+import { living, sourceOf, withKeys, type SourceOptions } from "./source.ts";
 
 export function run(session: Session, options: SourceOptions & { readonly out?: string }): Promise<number> {
   const { out, prefix = "", from = options.vault === undefined ? living : "latest" } = options;

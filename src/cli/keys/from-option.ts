@@ -1,8 +1,8 @@
 /** The `--from` of `quorate keys` names a backup, a backup location or a file. */
 import { existsSync, statSync } from "node:fs";
 import { resolve } from "node:path";
-import { QuorateError } from "../../base/errors/errors.js";
-import { living, type SourceOptions } from "./source.js";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { living, type SourceOptions } from "./source.ts";
 
 /** A word with a slash is a path, and so is the name of a regular file that cannot mean a backup. */
 export const isPath = (word: string, cwd: string): boolean =>

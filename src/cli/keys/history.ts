@@ -1,25 +1,25 @@
 /** `quorate keys history KEY`. */
-import type { KeyValue } from "../../adapters/etcd/keys/api.js";
-import { adviceWord, byHand, quorate } from "../../base/errors/advice.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import type { HistoryEntry } from "../../data/keys/history-entry.js";
-import { keyArgument, parseKey } from "../../data/keys/key-text.js";
-import { storedFormOf } from "../../data/kubernetes/decode/stored-form.js";
-import { objectChanges } from "../../data/kubernetes/field-changes.js";
-import type { ObjectChanges } from "../../data/kubernetes/object-changes.js";
-import { readHistory } from "../../jobs/keys/history.js";
-import { historyJson, historyLines } from "../../render/history-lines.js";
-import { jsonText } from "../../render/printable.js";
-import { hanging, wrap } from "../../render/wrap.js";
-import { clusterOfRun } from "../connection/access.js";
-import type { OnEvent } from "../follow-job.js";
-import { exit, format, type Session } from "../session.js";
-import { contextOf } from "../world.js";
-import type { ObjectOptions } from "./object-options.js";
-import { printEach } from "./output.js";
-import { printSnapshotNotes } from "./snapshot-options.js";
-import { choiceOf, isLiving, type SourceOptions } from "./source.js";
-import { quorateText } from "../../base/errors/instructions.js";
+import type { KeyValue } from "../../adapters/etcd/keys/api.ts";
+import { adviceWord, byHand, quorate } from "../../base/errors/advice.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import type { HistoryEntry } from "../../data/keys/history-entry.ts";
+import { keyArgument, parseKey } from "../../data/keys/key-text.ts";
+import { storedFormOf } from "../../data/kubernetes/decode/stored-form.ts";
+import { objectChanges } from "../../data/kubernetes/field-changes.ts";
+import type { ObjectChanges } from "../../data/kubernetes/object-changes.ts";
+import { readHistory } from "../../jobs/keys/history.ts";
+import { historyJson, historyLines } from "../../render/history-lines.ts";
+import { jsonText } from "../../render/printable.ts";
+import { hanging, wrap } from "../../render/wrap.ts";
+import { clusterOfRun } from "../connection/access.ts";
+import type { OnEvent } from "../follow-job.ts";
+import { exit, format, type Session } from "../session.ts";
+import { contextOf } from "../world.ts";
+import type { ObjectOptions } from "./object-options.ts";
+import { printEach } from "./output.ts";
+import { printSnapshotNotes } from "./snapshot-options.ts";
+import { choiceOf, isLiving, type SourceOptions } from "./source.ts";
+import { quorateText } from "../../base/errors/instructions.ts";
 
 type HistoryOptions = SourceOptions & Pick<ObjectOptions, "showSecrets">;
 

@@ -1,11 +1,11 @@
 /** `quorate import keys FILE`: write the keys of `quorate export keys` into the running cluster. */
 import { createReadStream } from "node:fs";
 import { resolve } from "node:path";
-import { QuorateError } from "../../base/errors/errors.js";
-import { exportLines } from "../../data/keys/export-lines.js";
-import { withExportedKeys } from "../../data/keys/read-export.js";
-import type { Session } from "../session.js";
-import { writeKeys, type WriteOptions } from "./write.js";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { exportLines } from "../../data/keys/export-lines.ts";
+import { withExportedKeys } from "../../data/keys/read-export.ts";
+import type { Session } from "../session.ts";
+import { writeKeys, type WriteOptions } from "./write.ts";
 
 interface ImportOptions extends WriteOptions {
   readonly partial?: boolean;

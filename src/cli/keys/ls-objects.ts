@@ -1,11 +1,11 @@
 /** `quorate keys ls --namespace NAME`. */
-import { stateOf } from "../../data/keys/differences.js";
-import type { KeySet } from "../../data/keys/key-set.js";
-import { storedFormOf } from "../../data/kubernetes/decode/stored-form.js";
-import { listObjects } from "../../data/kubernetes/list-objects.js";
-import { rootOf } from "../../data/kubernetes/object-key.js";
-import type { ObjectChoice } from "../../data/kubernetes/selection.js";
-import { keyJson } from "../../render/key-lines.js";
+import { stateOf } from "../../data/keys/differences.ts";
+import type { KeySet } from "../../data/keys/key-set.ts";
+import { storedFormOf } from "../../data/kubernetes/decode/stored-form.ts";
+import { listObjects } from "../../data/kubernetes/list-objects.ts";
+import { rootOf } from "../../data/kubernetes/object-key.ts";
+import type { ObjectChoice } from "../../data/kubernetes/selection.ts";
+import { keyJson } from "../../render/key-lines.ts";
 import {
   kindLines,
   objectHeading,
@@ -13,10 +13,10 @@ import {
   objectLine,
   storedFormJson,
   type KindTotal,
-} from "../../render/object-lines.js";
-import { jsonText } from "../../render/printable.js";
-import { format, type Session } from "../session.js";
-import { printEach } from "./output.js";
+} from "../../render/object-lines.ts";
+import { jsonText } from "../../render/printable.ts";
+import { format, type Session } from "../session.ts";
+import { printEach } from "./output.ts";
 
 export async function printObjects(
   session: Session,

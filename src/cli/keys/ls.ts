@@ -1,13 +1,13 @@
 /** `quorate keys ls [PREFIX]`. */
-import { QuorateError } from "../../base/errors/errors.js";
-import { stateOf } from "../../data/keys/differences.js";
-import { parseKey } from "../../data/keys/key-text.js";
-import { keyHeading, keyJson, keyLine } from "../../render/key-lines.js";
-import { jsonText } from "../../render/printable.js";
-import { exit, format, type Session } from "../session.js";
-import { objectChoiceOf, type ObjectOptions } from "./object-options.js";
-import { printEach } from "./output.js";
-import { sourceOf, withKeys, type SourceOptions } from "./source.js";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { stateOf } from "../../data/keys/differences.ts";
+import { parseKey } from "../../data/keys/key-text.ts";
+import { keyHeading, keyJson, keyLine } from "../../render/key-lines.ts";
+import { jsonText } from "../../render/printable.ts";
+import { exit, format, type Session } from "../session.ts";
+import { objectChoiceOf, type ObjectOptions } from "./object-options.ts";
+import { printEach } from "./output.ts";
+import { sourceOf, withKeys, type SourceOptions } from "./source.ts";
 
 export async function run(
   session: Session,
@@ -20,7 +20,7 @@ export async function run(
   const objects = objectChoiceOf(options);
   return withKeys(session, { ...options, prefix }, sourceOf(options), async (keys) => {
     if (objects !== undefined) {
-      await (await import("./ls-objects.js")).printObjects(session, keys, parseKey(prefix), objects);
+      await (await import("./ls-objects.ts")).printObjects(session, keys, parseKey(prefix), objects);
       return exit.done;
     }
     session.print(session.layout.style.dim(keyHeading));

@@ -1,7 +1,7 @@
 /** The options with which a verb shows Kubernetes' objects in place of keys. */
 import type { Command } from "commander";
-import { demandNamespace, type ObjectChoice } from "../../data/kubernetes/selection.js";
-import { collect } from "../verb.js";
+import { demandNamespace, type ObjectChoice } from "../../data/kubernetes/selection.ts";
+import { collect } from "../verb.ts";
 
 export interface ObjectOptions {
   readonly namespace?: string;

@@ -1,8 +1,8 @@
 /** Output of any length, in constant memory. */
-import type { KeyDifference } from "../../data/keys/differences.js";
-import { differenceJson, differenceLine } from "../../render/key-lines.js";
-import { jsonText, printable } from "../../render/printable.js";
-import { format, type Session } from "../session.js";
+import type { KeyDifference } from "../../data/keys/differences.ts";
+import { differenceJson, differenceLine } from "../../render/key-lines.ts";
+import { jsonText, printable } from "../../render/printable.ts";
+import { format, type Session } from "../session.ts";
 
 /** Waits until the reader has taken the data. @returns false when the reader, such as `head`, has gone */
 export const written = ({ terminal }: Session, data: string | Uint8Array): Promise<boolean> =>

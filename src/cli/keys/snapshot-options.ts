@@ -1,8 +1,8 @@
 /** The options that name a file in place of a backup, and what is reported about that file. */
 import { Option, type Command } from "commander";
-import type { JobEvent } from "../../jobs/events.js";
-import { wrap } from "../../render/wrap.js";
-import type { Session } from "../session.js";
+import type { JobEvent } from "../../jobs/events.ts";
+import { wrap } from "../../render/wrap.ts";
+import type { Session } from "../session.ts";
 
 export interface HashOptions {
   readonly skipHashCheck?: boolean | undefined;

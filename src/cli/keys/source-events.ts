@@ -1,8 +1,8 @@
 /** Reports on standard error which backup the keys are from. */
-import type { JobEvent } from "../../jobs/events.js";
-import { reachedLines } from "../../render/archive-text.js";
-import { hanging } from "../../render/wrap.js";
-import type { Session } from "../session.js";
+import type { JobEvent } from "../../jobs/events.ts";
+import { reachedLines } from "../../render/archive-text.ts";
+import { hanging } from "../../render/wrap.ts";
+import type { Session } from "../session.ts";
 
 export function printSourceEvent(session: Session, event: JobEvent): void {
   if (event.type === "moment-reached") session.note(...reachedLines(event.reached));

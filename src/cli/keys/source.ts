@@ -1,14 +1,14 @@
 /** Opens the keys that the operator has named. */
-import type { Moment } from "../../data/archive/moment.js";
-import type { KeySet } from "../../data/keys/key-set.js";
-import { parseKey } from "../../data/keys/key-text.js";
-import { readKeysOfFile } from "../../jobs/keys/read-file.js";
-import type { ReadKeysOptions } from "../../jobs/keys/read-keys.js";
-import type { ConnectionFlags } from "../connection/flags.js";
-import type { MomentOptions } from "../moment-options.js";
-import type { Session } from "../session.js";
-import { readerOf, type VaultOptions } from "../vault-options.js";
-import { printSnapshotNotes, type HashOptions, type SnapshotOptions } from "./snapshot-options.js";
+import type { Moment } from "../../data/archive/moment.ts";
+import type { KeySet } from "../../data/keys/key-set.ts";
+import { parseKey } from "../../data/keys/key-text.ts";
+import { readKeysOfFile } from "../../jobs/keys/read-file.ts";
+import type { ReadKeysOptions } from "../../jobs/keys/read-keys.ts";
+import type { ConnectionFlags } from "../connection/flags.ts";
+import type { MomentOptions } from "../moment-options.ts";
+import type { Session } from "../session.ts";
+import { readerOf, type VaultOptions } from "../vault-options.ts";
+import { printSnapshotNotes, type HashOptions, type SnapshotOptions } from "./snapshot-options.ts";
 
 export interface ReadingOptions extends VaultOptions, ConnectionFlags, HashOptions {
   readonly prefix?: string;
@@ -58,7 +58,7 @@ export async function withKeys<T>(
   };
   if (source.snapshot !== undefined)
     return readKeysOfFile(readerOf(session, options), source.snapshot, reading, announced);
-  const { withClusterKeys, withKeysOfRevision } = await import("./cluster-source.js");
+  const { withClusterKeys, withKeysOfRevision } = await import("./cluster-source.ts");
   if (options.prefersLive === true && source.name === undefined)
     return withKeysOfRevision(session, options, reading, { live: announced, stored: work });
   return withClusterKeys(session, options, reading, reading.living === true ? announced : work);

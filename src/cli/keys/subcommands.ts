@@ -1,11 +1,11 @@
 /** The subcommands of `quorate keys` that only read. */
 import { Option, type Command } from "commander";
-import { declareConnection } from "../connection/flags.js";
-import { declareMoment } from "../moment-options.js";
-import { declareVault } from "../vault-options.js";
-import { collect, examples, loading, notes, rarely, type Subcommand, type Verb } from "../verb.js";
-import { declareObjects, declareShowSecrets } from "./object-options.js";
-import { declareHashCheck, declareSnapshot } from "./snapshot-options.js";
+import { declareConnection } from "../connection/flags.ts";
+import { declareMoment } from "../moment-options.ts";
+import { declareVault } from "../vault-options.ts";
+import { collect, examples, loading, notes, rarely, type Subcommand, type Verb } from "../verb.ts";
+import { declareObjects, declareShowSecrets } from "./object-options.ts";
+import { declareHashCheck, declareSnapshot } from "./snapshot-options.ts";
 
 const fromAnywhere = "a backup (its name, number or label, or latest) or a file; default: the running cluster";
 
@@ -19,7 +19,7 @@ function declareSource(command: Command, from: string): void {
 const onLiveKeys =
   (load: () => Promise<Pick<Verb, "run">>): Verb["run"] =>
   async (session, args, options) => {
-    const { liveByDefault } = await import("./from-option.js");
+    const { liveByDefault } = await import("./from-option.ts");
     return (await load()).run(session, args, { ...liveByDefault(options, session.terminal.cwd) });
   };
 
@@ -35,7 +35,7 @@ export const ls: Subcommand = {
       ["quorate keys ls --namespace shop", "Kubernetes' objects"],
     ]);
   },
-  run: onLiveKeys(() => import("./ls.js")),
+  run: onLiveKeys(() => import("./ls.ts")),
 };
 
 export const get: Subcommand = {
@@ -52,7 +52,7 @@ export const get: Subcommand = {
       ["quorate keys get /registry/pods/shop/web -o yaml", "for kubectl"],
     ]);
   },
-  run: onLiveKeys(() => import("./cat.js")),
+  run: onLiveKeys(() => import("./cat.ts")),
 };
 
 export const history: Subcommand = {
@@ -68,7 +68,7 @@ export const history: Subcommand = {
       ["quorate keys history /a --from a.db", "what is not compacted in this file"],
     ]);
   },
-  run: onLiveKeys(() => import("./history.js")),
+  run: onLiveKeys(() => import("./history.ts")),
 };
 
 export const diff: Subcommand = {
@@ -91,5 +91,5 @@ export const diff: Subcommand = {
     ]);
     notes(command, "Exit codes: 0 no key differs, 2 keys differ.");
   },
-  run: loading(() => import("./diff.js")),
+  run: loading(() => import("./diff.ts")),
 };

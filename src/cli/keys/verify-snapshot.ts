@@ -1,12 +1,12 @@
 /** `quorate backup verify --snapshot FILE`. */
-import { count } from "../../base/errors/count.js";
-import { verifySnapshot } from "../../jobs/backup/verify-snapshot.js";
-import { signedLines } from "../../render/backup-text.js";
-import { elapsed } from "../../render/duration.js";
-import { wrap } from "../../render/wrap.js";
-import { exit, type Session } from "../session.js";
-import { contextOf } from "../world.js";
-import { printSnapshotNotes, type HashOptions } from "./snapshot-options.js";
+import { count } from "../../base/errors/count.ts";
+import { verifySnapshot } from "../../jobs/backup/verify-snapshot.ts";
+import { signedLines } from "../../render/backup-text.ts";
+import { elapsed } from "../../render/duration.ts";
+import { wrap } from "../../render/wrap.ts";
+import { exit, type Session } from "../session.ts";
+import { contextOf } from "../world.ts";
+import { printSnapshotNotes, type HashOptions } from "./snapshot-options.ts";
 
 export async function verifyFile(session: Session, snapshot: string, { skipHashCheck }: HashOptions): Promise<number> {
   const { layout } = session;

@@ -1,7 +1,7 @@
 /** `--help` has a command's own usual options, and names the others. `--help-all` explains all of them. */
 import { Help, type Command, type HelpConfiguration, type Option } from "commander";
-import { AccessOption, accessOptions } from "../connection/flags.js";
-import { examples, headings, helpWidth, isRare, notes } from "../verb.js";
+import { AccessOption, accessOptions } from "../connection/flags.ts";
+import { examples, headings, helpWidth, isRare, notes } from "../verb.ts";
 
 const isUnder = ({ helpGroupHeading }: Option, heading: string): boolean => helpGroupHeading === `${heading}:`;
 

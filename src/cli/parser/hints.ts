@@ -1,7 +1,7 @@
 /** The next step for a command line that the parser refuses, where it is plain what was meant. */
 import type { CommanderError } from "commander";
-import { hintForEtcdctl } from "./etcdctl.js";
-import { callOf, type Tree } from "./tree.js";
+import { hintForEtcdctl } from "./etcdctl.ts";
+import { callOf, type Tree } from "./tree.ts";
 
 export const backupsOrKeys = "`quorate backups` lists the backups, and `quorate keys ls --from BACKUP` the keys of one";
 

@@ -1,7 +1,7 @@
 /** As `kubectl quorate`, the cluster is in pods, and `-n` is kubectl's. */
 import type { Command } from "commander";
-import { QuorateError } from "../../base/errors/errors.js";
-import type { AccessFlags } from "../connection/flags.js";
+import { QuorateError } from "../../base/errors/errors.ts";
+import type { AccessFlags } from "../connection/flags.ts";
 
 export interface PluginWords {
   readonly argv: readonly string[];

@@ -3,7 +3,7 @@
  * value, which may be a password, for an argument.
  */
 import type { Command } from "commander";
-import { valuedOption } from "./words.js";
+import { valuedOption } from "./words.ts";
 
 /** A password may look like anything. So may any other value, if it follows an "=". */
 export function refuseMissingValue(command: Command, words: readonly string[]): void {

@@ -1,5 +1,5 @@
 /** What `quorate --help` prints: the ten verbs that most people need, and then the others. */
-import { verbNamed, verbs, type VerbEntry } from "../verbs.js";
+import { verbNamed, verbs, type VerbEntry } from "../verbs.ts";
 
 type Row = readonly [term: string, text: string];
 

@@ -1,6 +1,6 @@
 /** An option that is given twice adds up or is refused; commander alone would silently keep the last value. */
 import type { Command } from "commander";
-import { withoutPasswords } from "../connection/passwords.js";
+import { withoutPasswords } from "../connection/passwords.ts";
 
 /** Call it after the command's options are declared. The same value twice is harmless, and accepted. */
 export function refuseRepeats(command: Command): void {

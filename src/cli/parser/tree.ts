@@ -1,15 +1,15 @@
 /** The tree of commander's commands for one command line. Only the verb that is called is loaded and declared. */
 import { Command, type HelpConfiguration } from "commander";
-import { versionOfQuorate } from "../../base/files/package-file.js";
-import { printable } from "../../render/printable.js";
-import type { Terminal } from "../terminal.js";
-import { helpWidth, type Verb, type VerbGroup } from "../verb.js";
-import { verbNamed, verbs } from "../verbs.js";
-import { declareConnectTopic, fullHelp, shortHelp } from "./help.js";
-import { refuseMissingValue } from "./missing-value.js";
-import { commonOptions, overview } from "./overview.js";
-import { refuseRepeats } from "./repeats.js";
-import { asksForHelp, operandPositions, subcommandFirst } from "./words.js";
+import { versionOfQuorate } from "../../base/files/package-file.ts";
+import { printable } from "../../render/printable.ts";
+import type { Terminal } from "../terminal.ts";
+import { helpWidth, type Verb, type VerbGroup } from "../verb.ts";
+import { verbNamed, verbs } from "../verbs.ts";
+import { declareConnectTopic, fullHelp, shortHelp } from "./help.ts";
+import { refuseMissingValue } from "./missing-value.ts";
+import { commonOptions, overview } from "./overview.ts";
+import { refuseRepeats } from "./repeats.ts";
+import { asksForHelp, operandPositions, subcommandFirst } from "./words.ts";
 
 /** Called when the words were accepted, with the verb or subcommand and the command that has its arguments. */
 export type Act = (verb: Verb, command: Command) => Promise<void>;

@@ -1,6 +1,6 @@
 /** Finds the verb and the subcommand among the words of a command line, before commander parses them. */
 import type { Command, Option } from "commander";
-import { verbForEtcdctl } from "./etcdctl.js";
+import { verbForEtcdctl } from "./etcdctl.ts";
 
 /** The option that this word names, if its value is the next word. */
 export const valuedOption = (word: string | undefined, commands: readonly Command[]): Option | undefined =>

@@ -1,17 +1,17 @@
 /** `quorate restore` of a whole cluster. */
-import type { Spec } from "../../cluster-file/spec.js";
-import { restore } from "../../jobs/restore/restore.js";
-import { followChange } from "../follow-change.js";
-import { printProof } from "../prove.js";
-import { printRehearsal } from "../rehearse.js";
-import { restoreView } from "../restore-view.js";
-import type { Session } from "../session.js";
-import { demandNamedCluster } from "../typed-name.js";
-import { contextOf } from "../world.js";
-import type { ClusterJob } from "./job.js";
-import { printRestorePlan } from "./print-plan.js";
-import { adviceWord } from "../../base/errors/advice.js";
-import { advisedCommand } from "../../base/errors/advised-command.js";
+import type { Spec } from "../../cluster-file/spec.ts";
+import { restore } from "../../jobs/restore/restore.ts";
+import { followChange } from "../follow-change.ts";
+import { printProof } from "../prove.ts";
+import { printRehearsal } from "../rehearse.ts";
+import { restoreView } from "../restore-view.ts";
+import type { Session } from "../session.ts";
+import { demandNamedCluster } from "../typed-name.ts";
+import { contextOf } from "../world.ts";
+import type { ClusterJob } from "./job.ts";
+import { printRestorePlan } from "./print-plan.ts";
+import { adviceWord } from "../../base/errors/advice.ts";
+import { advisedCommand } from "../../base/errors/advised-command.ts";
 
 /** @returns the exit code */
 export async function restoreCluster(

@@ -1,11 +1,11 @@
 /** `quorate restore --to-dir DIR`: data directories for those who start etcd themselves. */
-import { restoreToFolder } from "../../jobs/restore/to-dir.js";
-import { foldersJson, foldersLines } from "../../render/folders-text.js";
-import { followJob } from "../follow-job.js";
-import { restoreView } from "../restore-view.js";
-import { exit, type Session } from "../session.js";
-import { contextOf } from "../world.js";
-import type { DirectoriesJob } from "./job.js";
+import { restoreToFolder } from "../../jobs/restore/to-dir.ts";
+import { foldersJson, foldersLines } from "../../render/folders-text.ts";
+import { followJob } from "../follow-job.ts";
+import { restoreView } from "../restore-view.ts";
+import { exit, type Session } from "../session.ts";
+import { contextOf } from "../world.ts";
+import type { DirectoriesJob } from "./job.ts";
 
 /** @returns the exit code */
 export async function toDirectories(session: Session, { access, source, options }: DirectoriesJob): Promise<number> {

@@ -1,13 +1,13 @@
 /** The flags of `quorate restore`. job.ts decides which of them go together. */
 import { Option, type Command } from "commander";
-import type { ConnectionFlags } from "../connection/flags.js";
-import { declareEtcdPrefix } from "../keys/object-options.js";
-import { declareExact } from "../keys/write-options.js";
-import { declareMoment, type MomentOptions } from "../moment-options.js";
-import { declareTrials } from "../rehearse.js";
-import type { SecretOptions } from "../secrets.js";
-import type { VaultOptions } from "../vault-options.js";
-import { collect, declareChange, declareRevert, rarely, revision, underHeading, type ChangeOptions } from "../verb.js";
+import type { ConnectionFlags } from "../connection/flags.ts";
+import { declareEtcdPrefix } from "../keys/object-options.ts";
+import { declareExact } from "../keys/write-options.ts";
+import { declareMoment, type MomentOptions } from "../moment-options.ts";
+import { declareTrials } from "../rehearse.ts";
+import type { SecretOptions } from "../secrets.ts";
+import type { VaultOptions } from "../vault-options.ts";
+import { collect, declareChange, declareRevert, rarely, revision, underHeading, type ChangeOptions } from "../verb.ts";
 
 /** What leads to the cluster and to its backups. */
 export type AccessFlags = SecretOptions & VaultOptions & ConnectionFlags;

@@ -1,11 +1,11 @@
 /** The command line of `quorate restore` as one job, with only the options of that job. Pure. */
-import { byHand, quorate, withBlank } from "../../base/errors/advice.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import type { SourceChoice } from "../../jobs/connect/snapshot/source-choice.js";
-import type { DeletionChoice } from "../../jobs/keys/before-deletion.js";
-import type { NameOptions } from "../typed-name.js";
-import type { AccessFlags, JobFlags, RestoreFlags } from "./flags.js";
-import { ofCluster, whichJob } from "./which-job.js";
+import { byHand, quorate, withBlank } from "../../base/errors/advice.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import type { SourceChoice } from "../../jobs/connect/snapshot/source-choice.ts";
+import type { DeletionChoice } from "../../jobs/keys/before-deletion.ts";
+import type { NameOptions } from "../typed-name.ts";
+import type { AccessFlags, JobFlags, RestoreFlags } from "./flags.ts";
+import { ofCluster, whichJob } from "./which-job.ts";
 
 export type RestoreJob = ClusterJob | UndoJob | DirectoriesJob | NamespaceJob;
 

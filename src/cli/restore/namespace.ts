@@ -1,13 +1,13 @@
 /** `quorate restore --namespace NAME`: bring the missing objects of one namespace of Kubernetes back. */
-import type { Deletion } from "../../data/undo/deletion-report.js";
-import { namespaceLines, restoredObjectJson } from "../../render/namespace-lines.js";
-import { printShortfall } from "../keys/deletion.js";
-import { printSnapshotNotes } from "../keys/snapshot-options.js";
-import { choiceOf } from "../keys/source.js";
-import { followKeys } from "../keys/write.js";
-import type { Session } from "../session.js";
-import { demandNamedCluster } from "../typed-name.js";
-import type { NamespaceJob } from "./job.js";
+import type { Deletion } from "../../data/undo/deletion-report.ts";
+import { namespaceLines, restoredObjectJson } from "../../render/namespace-lines.ts";
+import { printShortfall } from "../keys/deletion.ts";
+import { printSnapshotNotes } from "../keys/snapshot-options.ts";
+import { choiceOf } from "../keys/source.ts";
+import { followKeys } from "../keys/write.ts";
+import type { Session } from "../session.ts";
+import { demandNamedCluster } from "../typed-name.ts";
+import type { NamespaceJob } from "./job.ts";
 
 /** @returns the exit code */
 export async function intoNamespace(
@@ -15,7 +15,7 @@ export async function intoNamespace(
   { access, consent, source, options }: NamespaceJob,
 ): Promise<number> {
   const { backup: name, ...others } = source;
-  const { restoreNamespace } = await import("../../jobs/keys/restore-namespace.js");
+  const { restoreNamespace } = await import("../../jobs/keys/restore-namespace.ts");
   let deletions: readonly Deletion[] = [];
   const code = await followKeys(session, { ...access, ...consent }, async (context, chosen) => {
     await demandNamedCluster(session, context, consent);

@@ -1,8 +1,8 @@
 /** `quorate restore --dry-run`: print the plan. */
-import type { ChangeResult } from "../../jobs/run/result.js";
-import { planLines } from "../../render/plan-text.js";
-import { planJson } from "../../render/run-json.js";
-import { exit, type Session } from "../session.js";
+import type { ChangeResult } from "../../jobs/run/result.ts";
+import { planLines } from "../../render/plan-text.ts";
+import { planJson } from "../../render/run-json.ts";
+import { exit, type Session } from "../session.ts";
 
 /** @returns the exit code */
 export function printRestorePlan(session: Session, { plan, survey, outcome }: ChangeResult): number {

@@ -1,16 +1,16 @@
 /** `quorate keys restore` and `quorate keys undelete`: put chosen keys back into the running cluster. */
-import { QuorateError } from "../../base/errors/errors.js";
-import type { Deletion } from "../../data/undo/deletion-report.js";
-import { restoreKeys } from "../../jobs/keys/restore.js";
-import { printShortfall } from "../keys/deletion.js";
-import { withSourceNamed } from "../keys/from-option.js";
-import { printSnapshotNotes } from "../keys/snapshot-options.js";
-import { choiceOf, sourceOf, type SourceOptions } from "../keys/source.js";
-import { followKeys } from "../keys/write.js";
-import type { Session } from "../session.js";
-import { demandNamedCluster } from "../typed-name.js";
-import type { AccessFlags, JobFlags } from "./flags.js";
-import { accessIn, pick } from "./job.js";
+import { QuorateError } from "../../base/errors/errors.ts";
+import type { Deletion } from "../../data/undo/deletion-report.ts";
+import { restoreKeys } from "../../jobs/keys/restore.ts";
+import { printShortfall } from "../keys/deletion.ts";
+import { withSourceNamed } from "../keys/from-option.ts";
+import { printSnapshotNotes } from "../keys/snapshot-options.ts";
+import { choiceOf, sourceOf, type SourceOptions } from "../keys/source.ts";
+import { followKeys } from "../keys/write.ts";
+import type { Session } from "../session.ts";
+import { demandNamedCluster } from "../typed-name.ts";
+import type { AccessFlags, JobFlags } from "./flags.ts";
+import { accessIn, pick } from "./job.ts";
 
 interface Flags
   extends

@@ -1,12 +1,12 @@
 /** `quorate restore --undo`: return from an unfinished restore to the old data and units. */
-import { undoRestore as undo } from "../../jobs/restore/undo.js";
-import { followChange } from "../follow-change.js";
-import { codeOf } from "../print-result.js";
-import type { Session } from "../session.js";
-import { demandNamedCluster } from "../typed-name.js";
-import { contextOf } from "../world.js";
-import type { UndoJob } from "./job.js";
-import { printRestorePlan } from "./print-plan.js";
+import { undoRestore as undo } from "../../jobs/restore/undo.ts";
+import { followChange } from "../follow-change.ts";
+import { codeOf } from "../print-result.ts";
+import type { Session } from "../session.ts";
+import { demandNamedCluster } from "../typed-name.ts";
+import { contextOf } from "../world.ts";
+import type { UndoJob } from "./job.ts";
+import { printRestorePlan } from "./print-plan.ts";
 
 /** @returns the exit code */
 export async function undoRestore(session: Session, { access, consent }: UndoJob): Promise<number> {

@@ -1,6 +1,6 @@
 /** Which of its four jobs `quorate restore` is asked for, and which flags that job refuses. Pure. */
-import { QuorateError } from "../../base/errors/errors.js";
-import type { JobFlags, RestoreFlags } from "./flags.js";
+import { QuorateError } from "../../base/errors/errors.ts";
+import type { JobFlags, RestoreFlags } from "./flags.ts";
 
 export type JobKind = "cluster" | "undo" | "directories" | "namespace";
 

@@ -1,18 +1,18 @@
 /** Runs the monitor and the page until a signal ends them. */
 import { once } from "node:events";
 import { setFlagsFromString } from "node:v8";
-import type { Log, MonitorOptions } from "../../serve/monitor/monitor.js";
-import { openMonitor } from "../../serve/monitor/open-monitor.js";
-import { auditFileOf, serve } from "../../serve/web/serve.js";
-import { openConnection, openWorld } from "../../world/open.js";
-import { withAccessFlags } from "../connection/access.js";
-import { onInterrupt } from "../interrupt.js";
-import { secretsOf } from "../secrets.js";
-import { exit, type Session } from "../session.js";
-import { storeOptionsOf } from "../vault-options.js";
-import { demandFitTrust } from "../../jobs/connect/file-context.js";
-import type { Configured, ServeOptions } from "./options.js";
-import { openBrowser, reachLines } from "./reach.js";
+import type { Log, MonitorOptions } from "../../serve/monitor/monitor.ts";
+import { openMonitor } from "../../serve/monitor/open-monitor.ts";
+import { auditFileOf, serve } from "../../serve/web/serve.ts";
+import { openConnection, openWorld } from "../../world/open.ts";
+import { withAccessFlags } from "../connection/access.ts";
+import { onInterrupt } from "../interrupt.ts";
+import { secretsOf } from "../secrets.ts";
+import { exit, type Session } from "../session.ts";
+import { storeOptionsOf } from "../vault-options.ts";
+import { demandFitTrust } from "../../jobs/connect/file-context.ts";
+import type { Configured, ServeOptions } from "./options.ts";
+import { openBrowser, reachLines } from "./reach.ts";
 
 /** For the current stage of a run, after SIGTERM. systemd kills after 90 s. */
 const graceMs = 80_000;

@@ -1,21 +1,21 @@
 /** `quorate serve --install`. It is a system unit, because the sandbox of a user's unit hides root's files from ssh. */
 import { hostname } from "node:os";
 import { resolve } from "node:path";
-import { QuorateError } from "../../base/errors/errors.js";
-import { byHand, joined, repeating } from "../../base/errors/advice.js";
-import { demandLinux } from "../../base/files/demand-linux.js";
-import { makeFolders, ownerOf } from "../../adapters/schedule/account.js";
-import { programFolders } from "../../adapters/schedule/environment.js";
-import { sandboxOf } from "../../adapters/schedule/sandbox.js";
-import { needsOf } from "../../serve/web/needs.js";
-import { pageAnswers } from "../../serve/web/probe.js";
-import { wordsOf } from "../connection/from-flags.js";
-import { runJobVerb } from "../install-job.js";
-import { exit, type Session } from "../session.js";
-import { keyArguments } from "../vault-options.js";
-import type { Configured, ServeOptions } from "./options.js";
-import { reachLines } from "./reach.js";
-import { howToWriteFile } from "../../cluster-file/file-advice.js";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { byHand, joined, repeating } from "../../base/errors/advice.ts";
+import { demandLinux } from "../../base/files/demand-linux.ts";
+import { makeFolders, ownerOf } from "../../adapters/schedule/account.ts";
+import { programFolders } from "../../adapters/schedule/environment.ts";
+import { sandboxOf } from "../../adapters/schedule/sandbox.ts";
+import { needsOf } from "../../serve/web/needs.ts";
+import { pageAnswers } from "../../serve/web/probe.ts";
+import { wordsOf } from "../connection/from-flags.ts";
+import { runJobVerb } from "../install-job.ts";
+import { exit, type Session } from "../session.ts";
+import { keyArguments } from "../vault-options.ts";
+import type { Configured, ServeOptions } from "./options.ts";
+import { reachLines } from "./reach.ts";
+import { howToWriteFile } from "../../cluster-file/file-advice.ts";
 
 const startTimeoutMs = 60_000;
 

@@ -1,18 +1,18 @@
 /** The options of `quorate serve`, and the configuration that results from them and from its file. */
 import { existsSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
-import { QuorateError } from "../../base/errors/errors.js";
-import { byHand, withBlank, withoutCluster } from "../../base/errors/advice.js";
-import { userStateFolder } from "../../base/files/user-state-folder.js";
-import type { Connection } from "../../cluster-file/connection.js";
-import { readConfigFile } from "../../serve/web/config-file.js";
-import { resolveConfig, type ServeConfig } from "../../serve/web/config.js";
-import { accessOf } from "../connection/access.js";
-import { flagTarget } from "../connection/target.js";
-import type { JobOptions } from "../install-job.js";
-import type { SecretOptions } from "../secrets.js";
-import type { Session } from "../session.js";
-import type { VaultOptions } from "../vault-options.js";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { byHand, withBlank, withoutCluster } from "../../base/errors/advice.ts";
+import { userStateFolder } from "../../base/files/user-state-folder.ts";
+import type { Connection } from "../../cluster-file/connection.ts";
+import { readConfigFile } from "../../serve/web/config-file.ts";
+import { resolveConfig, type ServeConfig } from "../../serve/web/config.ts";
+import { accessOf } from "../connection/access.ts";
+import { flagTarget } from "../connection/target.ts";
+import type { JobOptions } from "../install-job.ts";
+import type { SecretOptions } from "../secrets.ts";
+import type { Session } from "../session.ts";
+import type { VaultOptions } from "../vault-options.ts";
 
 export interface ServeOptions extends SecretOptions, VaultOptions, JobOptions {
   readonly config?: string;

@@ -1,16 +1,16 @@
 /** `quorate serve --pause` and `--resume`. */
 import { hostname } from "node:os";
 import { resolve } from "node:path";
-import { QuorateError } from "../../base/errors/errors.js";
-import { userName } from "../../base/files/user-name.js";
-import { specBehind } from "../../cluster-file/connection.js";
-import { sharesRecords } from "../../cluster-file/local-cluster.js";
-import { clusterFilesAt, readClusterFile } from "../../serve/monitor/cluster-files.js";
-import { pauseFrom, setPause } from "../../serve/monitor/heal/pause.js";
-import type { HealingPause } from "../../serve/monitor/state.js";
-import { exit, type Session } from "../session.js";
-import { contextOf } from "../world.js";
-import type { Configured, ServeOptions } from "./options.js";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { userName } from "../../base/files/user-name.ts";
+import { specBehind } from "../../cluster-file/connection.ts";
+import { sharesRecords } from "../../cluster-file/local-cluster.ts";
+import { clusterFilesAt, readClusterFile } from "../../serve/monitor/cluster-files.ts";
+import { pauseFrom, setPause } from "../../serve/monitor/heal/pause.ts";
+import type { HealingPause } from "../../serve/monitor/state.ts";
+import { exit, type Session } from "../session.ts";
+import { contextOf } from "../world.ts";
+import type { Configured, ServeOptions } from "./options.ts";
 
 export async function pauseOrResume(session: Session, configured: Configured, options: ServeOptions): Promise<number> {
   const { cwd, monitor } = configured.config;

@@ -1,10 +1,10 @@
 /** How to reach the page. */
 import { spawn } from "node:child_process";
 import { join } from "node:path";
-import { replaceFile } from "../../base/files/durable-file.js";
-import type { ServeConfig } from "../../serve/web/config.js";
-import { caFileOf } from "../../serve/web/tls.js";
-import type { Session } from "../session.js";
+import { replaceFile } from "../../base/files/durable-file.ts";
+import type { ServeConfig } from "../../serve/web/config.ts";
+import { caFileOf } from "../../serve/web/tls.ts";
+import type { Session } from "../session.ts";
 
 export const reachLines = (config: ServeConfig): string[] => [
   `  page       ${config.url}/`,

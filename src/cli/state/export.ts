@@ -1,11 +1,11 @@
 /** `quorate state export [FILE]`. */
 import { resolve } from "node:path";
-import { count } from "../../base/errors/count.js";
-import { quorateText } from "../../base/errors/instructions.js";
-import { checkExportOptions, exportState } from "../../jobs/state/export.js";
-import { obtainSecret, secretsOf, type SecretOptions } from "../secrets.js";
-import { exit, type Session } from "../session.js";
-import { contextOf } from "../world.js";
+import { count } from "../../base/errors/count.ts";
+import { quorateText } from "../../base/errors/instructions.ts";
+import { checkExportOptions, exportState } from "../../jobs/state/export.ts";
+import { obtainSecret, secretsOf, type SecretOptions } from "../secrets.ts";
+import { exit, type Session } from "../session.ts";
+import { contextOf } from "../world.ts";
 
 interface ExportOptions extends SecretOptions {
   readonly recipient?: readonly string[];

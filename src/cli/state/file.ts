@@ -1,8 +1,8 @@
 /** `quorate state file`. */
-import { appliedFile } from "../../jobs/state/file.js";
-import type { SecretOptions } from "../secrets.js";
-import { exit, type Session } from "../session.js";
-import { contextOf } from "../world.js";
+import { appliedFile } from "../../jobs/state/file.ts";
+import type { SecretOptions } from "../secrets.ts";
+import { exit, type Session } from "../session.ts";
+import { contextOf } from "../world.ts";
 
 export async function run(session: Session, _: readonly string[], options: SecretOptions): Promise<number> {
   const applied = await appliedFile(contextOf(session, options));

@@ -1,12 +1,12 @@
 /** `quorate state import FILE`. */
 import { resolve } from "node:path";
-import { importRecords } from "../../jobs/state/import.js";
-import { readIdentityFile, readStateFile } from "../../adapters/records/state-file.js";
-import { quorateText } from "../../base/errors/instructions.js";
-import { invocationOf } from "../connection/access.js";
-import { wrap } from "../../render/wrap.js";
-import { secretsOf, type SecretOptions } from "../secrets.js";
-import { exit, type Session } from "../session.js";
+import { importRecords } from "../../jobs/state/import.ts";
+import { readIdentityFile, readStateFile } from "../../adapters/records/state-file.ts";
+import { quorateText } from "../../base/errors/instructions.ts";
+import { invocationOf } from "../connection/access.ts";
+import { wrap } from "../../render/wrap.ts";
+import { secretsOf, type SecretOptions } from "../secrets.ts";
+import { exit, type Session } from "../session.ts";
 
 interface ImportOptions extends SecretOptions {
   readonly identity?: readonly string[];

@@ -1,12 +1,12 @@
 /** `quorate state rebuild`. */
-import { count } from "../../base/errors/count.js";
-import { quorateText } from "../../base/errors/instructions.js";
-import { rebuild } from "../../jobs/state/rebuild.js";
-import { demandConsent } from "../ask.js";
-import { invocationOf } from "../connection/access.js";
-import type { SecretOptions } from "../secrets.js";
-import { exit, type Session } from "../session.js";
-import { contextOf } from "../world.js";
+import { count } from "../../base/errors/count.ts";
+import { quorateText } from "../../base/errors/instructions.ts";
+import { rebuild } from "../../jobs/state/rebuild.ts";
+import { demandConsent } from "../ask.ts";
+import { invocationOf } from "../connection/access.ts";
+import type { SecretOptions } from "../secrets.ts";
+import { exit, type Session } from "../session.ts";
+import { contextOf } from "../world.ts";
 
 interface RebuildOptions extends SecretOptions {
   readonly yes?: boolean;

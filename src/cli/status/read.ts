@@ -1,14 +1,14 @@
 /** What `quorate status` reports of one cluster, and its exit code. */
-import { specBehind, type Connection } from "../../cluster-file/connection.js";
-import { isServing } from "../../engine/diagnosis/verdict/members.js";
-import { status, type Status } from "../../jobs/status/status.js";
-import { troubleLines } from "../../render/backup-text.js";
-import { statusRows, unexpectedRows } from "../../render/status-rows.js";
-import { statusJson } from "../../render/status-table.js";
-import type { ConnectionFlags } from "../connection/flags.js";
-import type { SecretOptions } from "../secrets.js";
-import { exit, type Session } from "../session.js";
-import { contextOf } from "../world.js";
+import { specBehind, type Connection } from "../../cluster-file/connection.ts";
+import { isServing } from "../../engine/diagnosis/verdict/members.ts";
+import { status, type Status } from "../../jobs/status/status.ts";
+import { troubleLines } from "../../render/backup-text.ts";
+import { statusRows, unexpectedRows } from "../../render/status-rows.ts";
+import { statusJson } from "../../render/status-table.ts";
+import type { ConnectionFlags } from "../connection/flags.ts";
+import type { SecretOptions } from "../secrets.ts";
+import { exit, type Session } from "../session.ts";
+import { contextOf } from "../world.ts";
 
 export type StatusFlags = SecretOptions & ConnectionFlags & { readonly output?: "wide" };
 

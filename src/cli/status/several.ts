@@ -1,15 +1,15 @@
 /** `quorate status FILE…`: a line for each cluster. One that cannot be read hides no other. */
 import { relative, resolve } from "node:path";
-import { QuorateError, QuorateErrors } from "../../base/errors/errors.js";
-import { asFailure } from "../../data/backup/failure.js";
-import { errorJson } from "../../render/error-text.js";
-import { verdictHead } from "../../render/verdict-text.js";
-import { hanging } from "../../render/wrap.js";
-import { clusterFilesAt } from "../../serve/monitor/cluster-files.js";
-import { flagTarget } from "../connection/target.js";
-import { exit, type Session } from "../session.js";
-import { codeOfStatus, readStatus, type StatusFlags } from "./read.js";
-import { diskWarnings } from "../../render/disk-text.js";
+import { QuorateError, QuorateErrors } from "../../base/errors/errors.ts";
+import { asFailure } from "../../data/backup/failure.ts";
+import { errorJson } from "../../render/error-text.ts";
+import { verdictHead } from "../../render/verdict-text.ts";
+import { hanging } from "../../render/wrap.ts";
+import { clusterFilesAt } from "../../serve/monitor/cluster-files.ts";
+import { flagTarget } from "../connection/target.ts";
+import { exit, type Session } from "../session.ts";
+import { codeOfStatus, readStatus, type StatusFlags } from "./read.ts";
+import { diskWarnings } from "../../render/disk-text.ts";
 
 interface Line {
   readonly code: number;

@@ -1,22 +1,22 @@
 /** `quorate adopt`: describe a cluster that quorate did not create, and take it over as it is. */
 import { resolve } from "node:path";
-import { QuorateError } from "../../base/errors/errors.js";
-import { quorateText } from "../../base/errors/instructions.js";
-import { describeCluster, takeOver, type AdoptOptions } from "../../jobs/adopt/adopt.js";
-import type { Adoption } from "../../jobs/adopt/report-types.js";
-import { demandFitTrust } from "../../jobs/connect/file-context.js";
-import { adoptionJson, adoptionLines } from "../../render/adoption-text.js";
-import { problemListLines } from "../../render/error-text.js";
-import { planLines } from "../../render/plan-text.js";
-import { openWorld } from "../../world/open.js";
-import { demandConsent } from "../ask.js";
-import { invocationOf, withAccessFlags } from "../connection/access.js";
-import { onInterrupt } from "../interrupt.js";
-import { viewOf } from "../live-view.js";
-import { declareLogin, loginOf, type LoginOptions } from "../login.js";
-import { declareSecrets, secretsOf, type SecretOptions, type Secrets } from "../secrets.js";
-import { exit, type Session } from "../session.js";
-import { collect, examples, notes, rarely, underHeading, type Verb } from "../verb.js";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { quorateText } from "../../base/errors/instructions.ts";
+import { describeCluster, takeOver, type AdoptOptions } from "../../jobs/adopt/adopt.ts";
+import type { Adoption } from "../../jobs/adopt/report-types.ts";
+import { demandFitTrust } from "../../jobs/connect/file-context.ts";
+import { adoptionJson, adoptionLines } from "../../render/adoption-text.ts";
+import { problemListLines } from "../../render/error-text.ts";
+import { planLines } from "../../render/plan-text.ts";
+import { openWorld } from "../../world/open.ts";
+import { demandConsent } from "../ask.ts";
+import { invocationOf, withAccessFlags } from "../connection/access.ts";
+import { onInterrupt } from "../interrupt.ts";
+import { viewOf } from "../live-view.ts";
+import { declareLogin, loginOf, type LoginOptions } from "../login.ts";
+import { declareSecrets, secretsOf, type SecretOptions, type Secrets } from "../secrets.ts";
+import { exit, type Session } from "../session.ts";
+import { collect, examples, notes, rarely, underHeading, type Verb } from "../verb.ts";
 
 interface Options
   extends Omit<AdoptOptions, "hosts" | "ssh" | "reading" | "open" | "warn">, SecretOptions, LoginOptions {

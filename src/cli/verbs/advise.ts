@@ -1,12 +1,12 @@
 /** `quorate advise`: problems and risks of the cluster. */
-import { isPressing } from "../../engine/diagnosis/advice/advise.js";
-import { advise } from "../../jobs/advise/advise.js";
-import { adviceLines } from "../../render/advice-text.js";
-import { declareConnection, type ConnectionFlags } from "../connection/flags.js";
-import { declareSecrets, type SecretOptions } from "../secrets.js";
-import { exit } from "../session.js";
-import { examples, notes, type Verb } from "../verb.js";
-import { contextOf } from "../world.js";
+import { isPressing } from "../../engine/diagnosis/advice/advise.ts";
+import { advise } from "../../jobs/advise/advise.ts";
+import { adviceLines } from "../../render/advice-text.ts";
+import { declareConnection, type ConnectionFlags } from "../connection/flags.ts";
+import { declareSecrets, type SecretOptions } from "../secrets.ts";
+import { exit } from "../session.ts";
+import { examples, notes, type Verb } from "../verb.ts";
+import { contextOf } from "../world.ts";
 
 export const verb: Verb = {
   declare(command) {

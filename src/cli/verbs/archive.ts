@@ -1,10 +1,10 @@
 /** `quorate archive`: store every change between backups. */
 import type { Command } from "commander";
-import { declareConnection } from "../connection/flags.js";
-import { declareJob } from "../install-job.js";
-import { declareMoment } from "../moment-options.js";
-import { declareBackupKeys, declareVault, declareVaultUrl } from "../vault-options.js";
-import { examples, loading, seconds, type Subcommand, type VerbGroup } from "../verb.js";
+import { declareConnection } from "../connection/flags.ts";
+import { declareJob } from "../install-job.ts";
+import { declareMoment } from "../moment-options.ts";
+import { declareBackupKeys, declareVault, declareVaultUrl } from "../vault-options.ts";
+import { examples, loading, seconds, type Subcommand, type VerbGroup } from "../verb.ts";
 
 const declareInterval = (command: Command): Command =>
   command.option("--interval <seconds>", "store each change within this time (default: 5)", seconds);
@@ -20,7 +20,7 @@ const follow: Subcommand = {
       ["quorate archive --once", "for cron and timers"],
     ]);
   },
-  run: loading(() => import("../archive/follow.js")),
+  run: loading(() => import("../archive/follow.ts")),
 };
 
 const status: Subcommand = {
@@ -30,7 +30,7 @@ const status: Subcommand = {
     declareConnection(command);
     examples(command, [["quorate archive status", ""]]);
   },
-  run: loading(() => import("../archive/status.js")),
+  run: loading(() => import("../archive/status.ts")),
 };
 
 const verify: Subcommand = {
@@ -43,7 +43,7 @@ const verify: Subcommand = {
       ["quorate archive verify --revision 500", "up to one revision"],
     ]);
   },
-  run: loading(() => import("../archive/verify.js")),
+  run: loading(() => import("../archive/verify.ts")),
 };
 
 const merge: Subcommand = {
@@ -53,7 +53,7 @@ const merge: Subcommand = {
     declareConnection(command);
     examples(command, [["quorate archive merge", ""]]);
   },
-  run: loading(() => import("../archive/merge.js")),
+  run: loading(() => import("../archive/merge.ts")),
 };
 
 const schedule: Subcommand = {
@@ -67,7 +67,7 @@ const schedule: Subcommand = {
       ["quorate archive schedule --every 60", "or a timer"],
     ]);
   },
-  run: loading(() => import("../archive/schedule.js")),
+  run: loading(() => import("../archive/schedule.ts")),
 };
 
 export const verb: VerbGroup = {

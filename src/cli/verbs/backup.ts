@@ -1,10 +1,10 @@
 /** `quorate backup`: take, test, pin, copy, prune and schedule backups. */
-import { declareConnection } from "../connection/flags.js";
-import { declareJob } from "../install-job.js";
-import { declareSnapshot } from "../keys/snapshot-options.js";
-import { backupsOrKeys } from "../parser/hints.js";
-import { declareBackupKeys, declareVault, declareVaultUrl } from "../vault-options.js";
-import { examples, loading, notes, type Subcommand, type VerbGroup } from "../verb.js";
+import { declareConnection } from "../connection/flags.ts";
+import { declareJob } from "../install-job.ts";
+import { declareSnapshot } from "../keys/snapshot-options.ts";
+import { backupsOrKeys } from "../parser/hints.ts";
+import { declareBackupKeys, declareVault, declareVaultUrl } from "../vault-options.ts";
+import { examples, loading, notes, type Subcommand, type VerbGroup } from "../verb.ts";
 
 const take: Subcommand = {
   summary: "store in every location, test the restore, and prune",
@@ -33,7 +33,7 @@ const take: Subcommand = {
         "Without a cluster file, it is also 3 when there is no etcd for the test restore.",
     );
   },
-  run: loading(() => import("../backup/take.js")),
+  run: loading(() => import("../backup/take.ts")),
 };
 
 const verify: Subcommand = {
@@ -47,7 +47,7 @@ const verify: Subcommand = {
       ["quorate backup verify --snapshot a.db", "test a file"],
     ]);
   },
-  run: loading(() => import("../backup/verify.js")),
+  run: loading(() => import("../backup/verify.ts")),
 };
 
 const schedule: Subcommand = {
@@ -60,7 +60,7 @@ const schedule: Subcommand = {
       ["quorate backup schedule --show", "its state and its last run"],
     ]);
   },
-  run: loading(() => import("../backup/schedule.js")),
+  run: loading(() => import("../backup/schedule.ts")),
 };
 
 const prune: Subcommand = {
@@ -73,7 +73,7 @@ const prune: Subcommand = {
     declareConnection(command);
     examples(command, [["quorate backup prune --dry-run", "what `backup.keep` would remove"]]);
   },
-  run: loading(() => import("../backup/prune.js")),
+  run: loading(() => import("../backup/prune.ts")),
 };
 
 const anyBackup = "a name, number or label, proven, or latest";
@@ -85,7 +85,7 @@ const pin: Subcommand = {
     declareConnection(command);
     examples(command, [["quorate backup pin 12 before-migration", "keep backup number 12"]]);
   },
-  run: loading(async () => ({ run: (await import("../backup/pin.js")).runPin })),
+  run: loading(async () => ({ run: (await import("../backup/pin.ts")).runPin })),
 };
 
 const unpin: Subcommand = {
@@ -95,7 +95,7 @@ const unpin: Subcommand = {
     declareConnection(command);
     examples(command, [["quorate backup unpin before-migration", "removes nothing by itself"]]);
   },
-  run: loading(async () => ({ run: (await import("../backup/pin.js")).runUnpin })),
+  run: loading(async () => ({ run: (await import("../backup/pin.ts")).runUnpin })),
 };
 
 const copy: Subcommand = {
@@ -112,7 +112,7 @@ const copy: Subcommand = {
     ]);
     notes(command, "Exit codes: 0 done. 1 no backup has arrived. 3 a source is damaged, or a location has failed.");
   },
-  run: loading(() => import("../backup/copy.js")),
+  run: loading(() => import("../backup/copy.ts")),
 };
 
 const controlPlane: Subcommand = {
@@ -124,7 +124,7 @@ const controlPlane: Subcommand = {
     declareVault(command);
     examples(command, [["quorate backup control-plane --out saved", "to make nodes by hand"]]);
   },
-  run: loading(() => import("../backup/control-plane.js")),
+  run: loading(() => import("../backup/control-plane.ts")),
 };
 
 export const verb: VerbGroup = {

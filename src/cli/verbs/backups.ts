@@ -1,14 +1,14 @@
 /** `quorate backups`: the catalogue. */
-import { backups as listBackups } from "../../jobs/backup/backups.js";
-import { pinLines, scheduleLines } from "../../render/backup-policy-text.js";
-import { backupsTable, listingHints, troubleLines } from "../../render/backup-text.js";
-import { lastRehearsalLines } from "../../render/last-rehearsals-text.js";
-import { declareConnection } from "../connection/flags.js";
-import { backupsOrKeys } from "../parser/hints.js";
-import { exit } from "../session.js";
-import { declareVault, type VaultOptions } from "../vault-options.js";
-import { examples, notes, type Verb } from "../verb.js";
-import { contextOf } from "../world.js";
+import { backups as listBackups } from "../../jobs/backup/backups.ts";
+import { pinLines, scheduleLines } from "../../render/backup-policy-text.ts";
+import { backupsTable, listingHints, troubleLines } from "../../render/backup-text.ts";
+import { lastRehearsalLines } from "../../render/last-rehearsals-text.ts";
+import { declareConnection } from "../connection/flags.ts";
+import { backupsOrKeys } from "../parser/hints.ts";
+import { exit } from "../session.ts";
+import { declareVault, type VaultOptions } from "../vault-options.ts";
+import { examples, notes, type Verb } from "../verb.ts";
+import { contextOf } from "../world.ts";
 
 export const verb: Verb = {
   declare(command) {

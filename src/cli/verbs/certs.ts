@@ -1,8 +1,8 @@
 /** `quorate certs`: list certificates, issue one for a client, renew the members', rotate the CA. */
-import { reasons } from "../../adapters/pki/revocation-record.js";
-import { declareHosts } from "../connection/flags.js";
-import { declareLoggedInput, declareSecrets } from "../secrets.js";
-import { collect, days, declareRevert, examples, loading, type Subcommand, type VerbGroup } from "../verb.js";
+import { reasons } from "../../adapters/pki/revocation-record.ts";
+import { declareHosts } from "../connection/flags.ts";
+import { declareLoggedInput, declareSecrets } from "../secrets.ts";
+import { collect, days, declareRevert, examples, loading, type Subcommand, type VerbGroup } from "../verb.ts";
 
 const list: Subcommand = {
   summary: "show all certificates, and when they expire",
@@ -15,7 +15,7 @@ const list: Subcommand = {
       ["quorate certs --ssh a --ssh b", "of a cluster that others built"],
     ]);
   },
-  run: loading(() => import("../certs/list.js")),
+  run: loading(() => import("../certs/list.ts")),
 };
 
 const issue: Subcommand = {
@@ -38,7 +38,7 @@ const issue: Subcommand = {
       ["quorate certs issue backup --role root --out ./backup-tls", "snapshots need the role root"],
     ]);
   },
-  run: loading(() => import("../certs/issue.js")),
+  run: loading(() => import("../certs/issue.ts")),
 };
 
 const csr: Subcommand = {
@@ -47,7 +47,7 @@ const csr: Subcommand = {
     command.requiredOption("--out <directory>", "where to write them; keys that are there are kept");
     examples(command, [["quorate certs csr --out requests", "for each member, and for quorate's client"]]);
   },
-  run: loading(() => import("../certs/csr.js")),
+  run: loading(() => import("../certs/csr.ts")),
 };
 
 const revoke: Subcommand = {
@@ -65,7 +65,7 @@ const revoke: Subcommand = {
       ["quorate certs revoke 5A3F09C1 --reason superseded", "leaves open connections as they are"],
     ]);
   },
-  run: loading(() => import("../certs/revoke.js")),
+  run: loading(() => import("../certs/revoke.ts")),
 };
 
 const renew: Subcommand = {
@@ -87,7 +87,7 @@ const renew: Subcommand = {
       ["quorate certs renew --ssh a --ssh b", "of a cluster that others built"],
     ]);
   },
-  run: loading(() => import("../certs/renew.js")),
+  run: loading(() => import("../certs/renew.ts")),
 };
 
 const rotateCa: Subcommand = {
@@ -105,7 +105,7 @@ const rotateCa: Subcommand = {
       ["quorate certs rotate-ca --replace-supplied", "as for an adopted cluster"],
     ]);
   },
-  run: loading(() => import("../certs/rotate-ca.js")),
+  run: loading(() => import("../certs/rotate-ca.ts")),
 };
 
 const exportFiles: Subcommand = {
@@ -117,7 +117,7 @@ const exportFiles: Subcommand = {
       ["quorate certs export --out ./cfssl-names", "ca.pem, and each member's pairs etcd and etcd-peer"],
     ]);
   },
-  run: loading(() => import("../certs/export.js")),
+  run: loading(() => import("../certs/export.ts")),
 };
 
 export const verb: VerbGroup = {

@@ -1,11 +1,11 @@
 /** `quorate compact`: remove superseded revisions. */
-import { compact, defaultKeep } from "../../jobs/defrag/compact.js";
-import { declareConnection } from "../connection/flags.js";
-import { followChange } from "../follow-change.js";
-import { printDone } from "../print-result.js";
-import { declareUpkeep, type UpkeepOptions } from "../upkeep-verb.js";
-import { examples, notes, revision, type Verb } from "../verb.js";
-import { contextOf } from "../world.js";
+import { compact, defaultKeep } from "../../jobs/defrag/compact.ts";
+import { declareConnection } from "../connection/flags.ts";
+import { followChange } from "../follow-change.ts";
+import { printDone } from "../print-result.ts";
+import { declareUpkeep, type UpkeepOptions } from "../upkeep-verb.ts";
+import { examples, notes, revision, type Verb } from "../verb.ts";
+import { contextOf } from "../world.ts";
 
 interface CompactOptions extends UpkeepOptions {
   readonly keep?: bigint;

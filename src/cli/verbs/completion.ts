@@ -1,12 +1,12 @@
 /** `quorate completion SHELL`: print a completion script, which asks quorate for the candidates. */
-import { exit, openSession, type Session } from "../session.js";
-import { examples, type Verb } from "../verb.js";
+import { exit, openSession, type Session } from "../session.ts";
+import { examples, type Verb } from "../verb.ts";
 import type { Command } from "commander";
-import { readSpecFile } from "../../cluster-file/load.js";
-import { catalogue } from "../../base/errors/catalogue.js";
-import { treeFor } from "../parser/tree.js";
-import { operandPositions, valuedOption } from "../parser/words.js";
-import { openLedger } from "../../adapters/records/folder-ledger.js";
+import { readSpecFile } from "../../cluster-file/load.ts";
+import { catalogue } from "../../base/errors/catalogue.ts";
+import { treeFor } from "../parser/tree.ts";
+import { operandPositions, valuedOption } from "../parser/words.ts";
+import { openLedger } from "../../adapters/records/folder-ledger.ts";
 
 /** Each script passes the words up to the cursor. When quorate returns nothing, the shell completes file names. */
 const scripts = {

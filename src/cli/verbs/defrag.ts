@@ -1,14 +1,14 @@
 /** `quorate defrag`: defragment the members' database files. */
 import { InvalidArgumentError } from "commander";
-import { expectedSize, formatSize, parseSize } from "../../cluster-file/quantities.js";
-import { usualThreshold } from "../../engine/observe/database.js";
-import { defrag, isFreePercent } from "../../jobs/defrag/defrag.js";
-import { declareConnection } from "../connection/flags.js";
-import { followChange } from "../follow-change.js";
-import { printDone } from "../print-result.js";
-import { declareUpkeep, type UpkeepOptions } from "../upkeep-verb.js";
-import { examples, notes, numberOf, type Verb } from "../verb.js";
-import { contextOf } from "../world.js";
+import { expectedSize, formatSize, parseSize } from "../../cluster-file/quantities.ts";
+import { usualThreshold } from "../../engine/observe/database.ts";
+import { defrag, isFreePercent } from "../../jobs/defrag/defrag.ts";
+import { declareConnection } from "../connection/flags.ts";
+import { followChange } from "../follow-change.ts";
+import { printDone } from "../print-result.ts";
+import { declareUpkeep, type UpkeepOptions } from "../upkeep-verb.ts";
+import { examples, notes, numberOf, type Verb } from "../verb.ts";
+import { contextOf } from "../world.ts";
 
 interface DefragOptions extends UpkeepOptions {
   readonly force?: boolean;

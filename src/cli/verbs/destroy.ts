@@ -1,20 +1,20 @@
 /** `quorate destroy`: remove everything of the cluster except journals, snapshots, backups and their keys. */
-import { snapshotsFolder, unencryptedIn } from "../../adapters/records/saved-snapshots.js";
-import { quorateText } from "../../base/errors/instructions.js";
-import { isEncrypting } from "../../cluster-file/backup-spec.js";
-import type { Spec } from "../../cluster-file/spec.js";
-import { keptOnHosts } from "../../engine/plan/goals/absent.js";
-import type { Context } from "../../jobs/connect/context.js";
-import type { ChangeResult } from "../../jobs/run/result.js";
-import { destroy } from "../../jobs/up/destroy.js";
-import { fitted } from "../../render/wrap.js";
-import { followChange } from "../follow-change.js";
-import { codeOf } from "../print-result.js";
-import { declareSecrets, type SecretOptions } from "../secrets.js";
-import type { Session } from "../session.js";
-import { declareName, demandName } from "../typed-name.js";
-import { collect, examples, type ChangeOptions, type Verb } from "../verb.js";
-import { contextOf } from "../world.js";
+import { snapshotsFolder, unencryptedIn } from "../../adapters/records/saved-snapshots.ts";
+import { quorateText } from "../../base/errors/instructions.ts";
+import { isEncrypting } from "../../cluster-file/backup-spec.ts";
+import type { Spec } from "../../cluster-file/spec.ts";
+import { keptOnHosts } from "../../engine/plan/goals/absent.ts";
+import type { Context } from "../../jobs/connect/context.ts";
+import type { ChangeResult } from "../../jobs/run/result.ts";
+import { destroy } from "../../jobs/up/destroy.ts";
+import { fitted } from "../../render/wrap.ts";
+import { followChange } from "../follow-change.ts";
+import { codeOf } from "../print-result.ts";
+import { declareSecrets, type SecretOptions } from "../secrets.ts";
+import type { Session } from "../session.ts";
+import { declareName, demandName } from "../typed-name.ts";
+import { collect, examples, type ChangeOptions, type Verb } from "../verb.ts";
+import { contextOf } from "../world.ts";
 
 interface DestroyOptions extends SecretOptions, ChangeOptions {
   readonly name?: string;

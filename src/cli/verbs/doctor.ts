@@ -2,27 +2,27 @@
 import { statSync } from "node:fs";
 import { resolve } from "node:path";
 import { InvalidArgumentError, Option, type Command } from "commander";
-import { QuorateError } from "../../base/errors/errors.js";
-import { parseDuration } from "../../cluster-file/quantities.js";
-import type { Diagnosis } from "../../engine/diagnosis/diagnosis.js";
-import { repairFor } from "../../engine/diagnosis/repair.js";
-import { doctor, doctorWithoutCluster } from "../../jobs/doctor/doctor.js";
-import type { DoctorOptions } from "../../jobs/doctor/options.js";
-import type { Examination } from "../../jobs/doctor/examination.js";
-import { doctorLines, planningLines, sampleLines } from "../../render/doctor-text.js";
-import { idleHealingLines, offerLines, repairJson } from "../../render/repair-text.js";
-import { timelineLines } from "../../render/timeline-text.js";
-import { demandWritable } from "../../base/files/output-file.js";
-import { declareConnection, waysToRoot } from "../connection/flags.js";
-import { forRepair } from "../connection/for-repair.js";
-import { isUnderSudo } from "../connection/sudo.js";
-import type { FixFlags } from "../doctor/fix.js";
-import { isOnlyInputGiven, logInputs, namesCluster } from "../doctor/sources.js";
-import { millisecondsAgo, time } from "../moment-options.js";
-import { repeatFlag } from "../parser/hints.js";
-import { declareLoggedInput, declareSecrets, secretsOf } from "../secrets.js";
-import { exit, type Session } from "../session.js";
-import { declareVault } from "../vault-options.js";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { parseDuration } from "../../cluster-file/quantities.ts";
+import type { Diagnosis } from "../../engine/diagnosis/diagnosis.ts";
+import { repairFor } from "../../engine/diagnosis/repair.ts";
+import { doctor, doctorWithoutCluster } from "../../jobs/doctor/doctor.ts";
+import type { DoctorOptions } from "../../jobs/doctor/options.ts";
+import type { Examination } from "../../jobs/doctor/examination.ts";
+import { doctorLines, planningLines, sampleLines } from "../../render/doctor-text.ts";
+import { idleHealingLines, offerLines, repairJson } from "../../render/repair-text.ts";
+import { timelineLines } from "../../render/timeline-text.ts";
+import { demandWritable } from "../../base/files/output-file.ts";
+import { declareConnection, waysToRoot } from "../connection/flags.ts";
+import { forRepair } from "../connection/for-repair.ts";
+import { isUnderSudo } from "../connection/sudo.ts";
+import type { FixFlags } from "../doctor/fix.ts";
+import { isOnlyInputGiven, logInputs, namesCluster } from "../doctor/sources.ts";
+import { millisecondsAgo, time } from "../moment-options.ts";
+import { repeatFlag } from "../parser/hints.ts";
+import { declareLoggedInput, declareSecrets, secretsOf } from "../secrets.ts";
+import { exit, type Session } from "../session.ts";
+import { declareVault } from "../vault-options.ts";
 import {
   collect,
   declareChange,
@@ -33,7 +33,7 @@ import {
   seconds,
   underHeading,
   type Verb,
-} from "../verb.js";
+} from "../verb.ts";
 
 interface DoctorFlags extends FixFlags, Pick<DoctorOptions, "since" | "bundle" | "maskKeys"> {
   readonly logs?: readonly string[] | true;
@@ -153,11 +153,11 @@ export const verb: Verb = {
   async run(session, [bundle], flags: DoctorFlags) {
     demandFitting(session, bundle, flags);
     if (flags.measure !== undefined) {
-      const { printMeasurement } = await import("../doctor/measure.js");
+      const { printMeasurement } = await import("../doctor/measure.ts");
       return printMeasurement(session, flags, flags.measure === true ? undefined : flags.measure);
     }
     if (flags.fix === true) {
-      const { diagnosis, repairs } = await (await import("../doctor/fix.js")).fixCluster(session, flags);
+      const { diagnosis, repairs } = await (await import("../doctor/fix.ts")).fixCluster(session, flags);
       if (repairs.at(-1)?.result.outcome === "interrupted") return exit.interrupted;
       // A healthy cluster does not show the writes that its restore has left out.
       const lacksWrites = repairs.some(({ result }) => result.problems.some(({ code }) => code === "E_NOT_REPLAYED"));
@@ -184,7 +184,7 @@ export const verb: Verb = {
     session.print(...offerLines(repair, evidence, session.layout));
     session.print(...idleHealingLines(healing, session.layout));
     if (timeline !== undefined) session.print("", ...timelineLines(timeline, session.layout));
-    if (html !== undefined) await (await import("../report-file.js")).writeReport(html, evidence, diagnosis);
+    if (html !== undefined) await (await import("../report-file.ts")).writeReport(html, evidence, diagnosis);
     return codes[diagnosis.state];
   },
 };
@@ -235,7 +235,7 @@ async function examine(session: Session, from: string | undefined, flags: Doctor
   const isWatched = session.terminal.interactive && !session.json;
   const asking = { ...options, sampleMs: sample && sample * 1000, ...(isWatched && { onPlanning }) };
   if (ssh !== undefined && !namesCluster(session)) {
-    const examined = await (await import("../doctor/over-ssh.js")).examineOverSsh(session, flags, asking);
+    const examined = await (await import("../doctor/over-ssh.ts")).examineOverSsh(session, flags, asking);
     if (examined !== undefined) return examined;
   }
   if (readsInput || (hasSources && !namesCluster(session))) {
@@ -248,6 +248,6 @@ async function examine(session: Session, from: string | undefined, flags: Doctor
       sudo: isUnderSudo(session),
     });
   }
-  const { contextOf } = await import("../world.js");
+  const { contextOf } = await import("../world.ts");
   return doctor(contextOf(await forRepair(session), flags), asking);
 }

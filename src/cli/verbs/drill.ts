@@ -1,21 +1,21 @@
 /** `quorate drill`: inflict one fault on one member while clients use the cluster, and judge what they got. */
-import { QuorateError } from "../../base/errors/errors.js";
-import { everyFault } from "../../cluster-file/drill.js";
-import { demandMembers } from "../../jobs/run/check-options.js";
-import { drillAll } from "../../jobs/drill/drill-all.js";
-import { drill, type DrillResult } from "../../jobs/drill/drill.js";
-import { drillsSummary } from "../../render/drill-text.js";
-import { fitted } from "../../render/wrap.js";
-import { declareWorkload } from "../connection/flags.js";
-import { forRepair } from "../connection/for-repair.js";
-import { declareHtml, DrillView, type DrillFiles } from "../drill-view.js";
-import { followChange } from "../follow-change.js";
-import { codeOf } from "../print-result.js";
-import { declareLoggedInput, declareSecrets, type SecretOptions } from "../secrets.js";
-import { exit, type Session } from "../session.js";
-import { declareName, demandName, type NameOptions } from "../typed-name.js";
-import { examples, notes, type Verb } from "../verb.js";
-import { contextOf } from "../world.js";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { everyFault } from "../../cluster-file/drill.ts";
+import { demandMembers } from "../../jobs/run/check-options.ts";
+import { drillAll } from "../../jobs/drill/drill-all.ts";
+import { drill, type DrillResult } from "../../jobs/drill/drill.ts";
+import { drillsSummary } from "../../render/drill-text.ts";
+import { fitted } from "../../render/wrap.ts";
+import { declareWorkload } from "../connection/flags.ts";
+import { forRepair } from "../connection/for-repair.ts";
+import { declareHtml, DrillView, type DrillFiles } from "../drill-view.ts";
+import { followChange } from "../follow-change.ts";
+import { codeOf } from "../print-result.ts";
+import { declareLoggedInput, declareSecrets, type SecretOptions } from "../secrets.ts";
+import { exit, type Session } from "../session.ts";
+import { declareName, demandName, type NameOptions } from "../typed-name.ts";
+import { examples, notes, type Verb } from "../verb.ts";
+import { contextOf } from "../world.ts";
 
 interface DrillFlags extends SecretOptions, NameOptions, DrillFiles {
   readonly member?: string;

@@ -1,13 +1,13 @@
 /** `quorate drills`: the reports of past drills, from the operator's records. */
-import { drills } from "../../jobs/drill/drills.js";
-import { drillLines, drillsTable } from "../../render/drill-text.js";
-import { runNamed } from "../../jobs/logs/log.js";
-import { declareWorkload } from "../connection/flags.js";
-import { forRepair } from "../connection/for-repair.js";
-import { declareHtml, DrillView, type DrillFiles } from "../drill-view.js";
-import { exit } from "../session.js";
-import { examples, type Verb } from "../verb.js";
-import { contextOf } from "../world.js";
+import { drills } from "../../jobs/drill/drills.ts";
+import { drillLines, drillsTable } from "../../render/drill-text.ts";
+import { runNamed } from "../../jobs/logs/log.ts";
+import { declareWorkload } from "../connection/flags.ts";
+import { forRepair } from "../connection/for-repair.ts";
+import { declareHtml, DrillView, type DrillFiles } from "../drill-view.ts";
+import { exit } from "../session.ts";
+import { examples, type Verb } from "../verb.ts";
+import { contextOf } from "../world.ts";
 
 export const verb: Verb = {
   declare(command) {

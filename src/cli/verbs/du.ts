@@ -1,18 +1,18 @@
 /** `quorate du`: where the bytes of a database are. */
 import { Option } from "commander";
-import { QuorateError } from "../../base/errors/errors.js";
-import { parseKey } from "../../data/keys/key-text.js";
-import type { DuOptions } from "../../jobs/keys/du.js";
-import { duOfFile } from "../../jobs/keys/read-file.js";
-import { usageJson, usageLines } from "../../render/usage-text.js";
-import { declareConnection } from "../connection/flags.js";
-import { followJob } from "../follow-job.js";
-import { declareObjects, objectChoiceOf, type ObjectOptions } from "../keys/object-options.js";
-import { declareSnapshot, printSnapshotNotes } from "../keys/snapshot-options.js";
-import { isLiving, living, type SourceOptions } from "../keys/source.js";
-import { exit } from "../session.js";
-import { declareVault, readerOf } from "../vault-options.js";
-import { examples, notes, numberOf, seconds, type Verb } from "../verb.js";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { parseKey } from "../../data/keys/key-text.ts";
+import type { DuOptions } from "../../jobs/keys/du.ts";
+import { duOfFile } from "../../jobs/keys/read-file.ts";
+import { usageJson, usageLines } from "../../render/usage-text.ts";
+import { declareConnection } from "../connection/flags.ts";
+import { followJob } from "../follow-job.ts";
+import { declareObjects, objectChoiceOf, type ObjectOptions } from "../keys/object-options.ts";
+import { declareSnapshot, printSnapshotNotes } from "../keys/snapshot-options.ts";
+import { isLiving, living, type SourceOptions } from "../keys/source.ts";
+import { exit } from "../session.ts";
+import { declareVault, readerOf } from "../vault-options.ts";
+import { examples, notes, numberOf, seconds, type Verb } from "../verb.ts";
 
 interface DuFlags extends SourceOptions, ObjectOptions {
   readonly depth?: number;
@@ -61,7 +61,7 @@ export const verb: Verb = {
       throw new QuorateError("E_USAGE", "objects are grouped by their kind", { next: "leave out --depth" });
     if (options.watch !== undefined) {
       const watching = { seconds: options.watch, prefix: parseKey(prefix), depth, top, objects };
-      return (await import("../keys/activity.js")).printActivity(session, options, watching);
+      return (await import("../keys/activity.ts")).printActivity(session, options, watching);
     }
     const choice: DuOptions = {
       onEvent: followJob(session, (event) => printSnapshotNotes(session, event)).onEvent,
@@ -75,7 +75,7 @@ export const verb: Verb = {
     };
     const usage =
       snapshot === undefined
-        ? await (await import("../keys/cluster-source.js")).duOfCluster(session, options, choice)
+        ? await (await import("../keys/cluster-source.ts")).duOfCluster(session, options, choice)
         : await duOfFile(readerOf(session, options), snapshot, choice);
     session.answer(usageJson(usage));
     session.print(...usageLines(usage, session.layout));

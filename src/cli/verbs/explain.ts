@@ -1,10 +1,10 @@
 /** `quorate explain CODE`: what an error code means and what to do about it. */
-import { catalogue } from "../../base/errors/catalogue.js";
-import { hanging } from "../../render/wrap.js";
-import { explain } from "../../jobs/explain/explain.js";
-import { exit } from "../session.js";
-import { examples, type Verb } from "../verb.js";
-import { manualLines } from "../../render/manual-text.js";
+import { catalogue } from "../../base/errors/catalogue.ts";
+import { hanging } from "../../render/wrap.ts";
+import { explain } from "../../jobs/explain/explain.ts";
+import { exit } from "../session.ts";
+import { examples, type Verb } from "../verb.ts";
+import { manualLines } from "../../render/manual-text.ts";
 
 export const verb: Verb = {
   declare(command) {

@@ -1,14 +1,14 @@
 /** `quorate export WHAT`: settings for other programs, as text to source or as files. */
 import type { Command } from "commander";
-import type { ClientName } from "../../cluster-file/clients/client-kind.js";
-import { declareConnection } from "../connection/flags.js";
-import { printEtcdctl, printEnv } from "../export-environment.js";
-import { declareMonitoring, exportMonitoring } from "../export-monitoring.js";
-import { declareSnapshot } from "../keys/snapshot-options.js";
-import { declareMoment } from "../moment-options.js";
-import { declareSecrets } from "../secrets.js";
-import { declareVault } from "../vault-options.js";
-import { declareChange, examples, type Subcommand, type VerbGroup } from "../verb.js";
+import type { ClientName } from "../../cluster-file/clients/client-kind.ts";
+import { declareConnection } from "../connection/flags.ts";
+import { printEtcdctl, printEnv } from "../export-environment.ts";
+import { declareMonitoring, exportMonitoring } from "../export-monitoring.ts";
+import { declareSnapshot } from "../keys/snapshot-options.ts";
+import { declareMoment } from "../moment-options.ts";
+import { declareSecrets } from "../secrets.ts";
+import { declareVault } from "../vault-options.ts";
+import { declareChange, examples, type Subcommand, type VerbGroup } from "../verb.ts";
 
 const declareFolder = (command: Command): Command =>
   command.option("--out <path>", "the directory; default: monitoring");
@@ -65,7 +65,7 @@ const keys: Subcommand = {
       ["quorate export keys --snapshot a.db", "from a file"],
     ]);
   },
-  run: async (session, _, options) => (await import("../keys/export.js")).run(session, options),
+  run: async (session, _, options) => (await import("../keys/export.ts")).run(session, options),
 };
 
 function declareClient(command: Command, client: ClientName): Command {
@@ -82,7 +82,7 @@ function declareClient(command: Command, client: ClientName): Command {
 const runClient =
   (client: ClientName): Subcommand["run"] =>
   async (session, _, options) =>
-    (await import("../export-client.js")).run(session, client, options);
+    (await import("../export-client.ts")).run(session, client, options);
 
 const kubeadm: Subcommand = {
   summary: "a ClusterConfiguration with external etcd, and a certificate",

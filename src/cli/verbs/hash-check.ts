@@ -1,11 +1,11 @@
 /** `quorate hash-check`: compare the members' data. */
-import { specBehind } from "../../cluster-file/connection.js";
-import { hashCheck } from "../../jobs/status/hash-check.js";
-import { hashJson, hashLines } from "../../render/hash-lines.js";
-import { declareConnection, type ConnectionFlags } from "../connection/flags.js";
-import { exit } from "../session.js";
-import { examples, notes, type Verb } from "../verb.js";
-import { contextOf } from "../world.js";
+import { specBehind } from "../../cluster-file/connection.ts";
+import { hashCheck } from "../../jobs/status/hash-check.ts";
+import { hashJson, hashLines } from "../../render/hash-lines.ts";
+import { declareConnection, type ConnectionFlags } from "../connection/flags.ts";
+import { exit } from "../session.ts";
+import { examples, notes, type Verb } from "../verb.ts";
+import { contextOf } from "../world.ts";
 
 export const verb: Verb = {
   declare(command) {

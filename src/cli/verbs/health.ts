@@ -1,12 +1,12 @@
 /** `quorate health`: check that every member can commit a proposal. */
-import type { Health } from "../../engine/observe/health.js";
-import { health, watchHealth } from "../../jobs/status/health.js";
-import { healthJson } from "../../render/health-lines.js";
-import { declareConnection, type ConnectionFlags } from "../connection/flags.js";
-import { printHealth } from "../print-health.js";
-import { exit } from "../session.js";
-import { examples, notes, seconds, type Verb } from "../verb.js";
-import { contextOf } from "../world.js";
+import type { Health } from "../../engine/observe/health.ts";
+import { health, watchHealth } from "../../jobs/status/health.ts";
+import { healthJson } from "../../render/health-lines.ts";
+import { declareConnection, type ConnectionFlags } from "../connection/flags.ts";
+import { printHealth } from "../print-health.ts";
+import { exit } from "../session.ts";
+import { examples, notes, seconds, type Verb } from "../verb.ts";
+import { contextOf } from "../world.ts";
 
 interface HealthOptions extends ConnectionFlags {
   readonly watch?: number | true;

@@ -1,8 +1,8 @@
 /** `quorate import WHAT`: write what `quorate export` wrote into the running cluster. */
-import { declareConnection } from "../connection/flags.js";
-import { declareExact, declareKeyChoice, declareToPrefix } from "../keys/write-options.js";
-import { declareSecrets } from "../secrets.js";
-import { declareChange, examples, loading, type Subcommand, type VerbGroup } from "../verb.js";
+import { declareConnection } from "../connection/flags.ts";
+import { declareExact, declareKeyChoice, declareToPrefix } from "../keys/write-options.ts";
+import { declareSecrets } from "../secrets.ts";
+import { declareChange, examples, loading, type Subcommand, type VerbGroup } from "../verb.ts";
 
 const keys: Subcommand = {
   summary: "write the JSON lines of `quorate export keys`",
@@ -20,7 +20,7 @@ const keys: Subcommand = {
       ["quorate import keys --yes < keys.jsonl", "from standard input"],
     ]);
   },
-  run: loading(() => import("../keys/import.js")),
+  run: loading(() => import("../keys/import.ts")),
 };
 
 export const verb: VerbGroup = {

@@ -1,20 +1,20 @@
 /** `quorate init`: write a cluster file. */
-import { count } from "../../base/errors/count.js";
-import { warningLines } from "../../render/error-text.js";
-import { tutorialVariables } from "../../cluster-file/environment.js";
-import { layouts } from "../../cluster-file/layouts.js";
-import type { Spec } from "../../cluster-file/spec.js";
-import { init, type InitRequest } from "../../jobs/init/init.js";
-import { declareConnection } from "../connection/flags.js";
-import { initConnection } from "../connection/init.js";
-import { declareLogin, loginOf, type LoginOptions } from "../login.js";
-import { exit, type Session } from "../session.js";
-import { collect, examples, numberOf, underHeading, type Verb } from "../verb.js";
-import { createClusterFile, demandNoClusterFile } from "../write-cluster-file.js";
-import { askForCluster } from "../init-questions.js";
-import { isLocalCluster } from "../../cluster-file/local-cluster.js";
-import { quorateText } from "../../base/errors/instructions.js";
-import { invocationOfFile } from "../connection/access.js";
+import { count } from "../../base/errors/count.ts";
+import { warningLines } from "../../render/error-text.ts";
+import { tutorialVariables } from "../../cluster-file/environment.ts";
+import { layouts } from "../../cluster-file/layouts.ts";
+import type { Spec } from "../../cluster-file/spec.ts";
+import { init, type InitRequest } from "../../jobs/init/init.ts";
+import { declareConnection } from "../connection/flags.ts";
+import { initConnection } from "../connection/init.ts";
+import { declareLogin, loginOf, type LoginOptions } from "../login.ts";
+import { exit, type Session } from "../session.ts";
+import { collect, examples, numberOf, underHeading, type Verb } from "../verb.ts";
+import { createClusterFile, demandNoClusterFile } from "../write-cluster-file.ts";
+import { askForCluster } from "../init-questions.ts";
+import { isLocalCluster } from "../../cluster-file/local-cluster.ts";
+import { quorateText } from "../../base/errors/instructions.ts";
+import { invocationOfFile } from "../connection/access.ts";
 
 interface InitOptions extends Omit<InitRequest, "members" | "version" | "ssh" | "tls">, LoginOptions {
   readonly member?: readonly string[];

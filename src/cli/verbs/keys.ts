@@ -1,18 +1,18 @@
 /** `quorate keys`: read the keys of the cluster, a backup or a file, and put keys back. */
 import type { Command } from "commander";
-import { declareConnection } from "../connection/flags.js";
-import { declareSnapshot } from "../keys/snapshot-options.js";
-import { diff, get, history, ls } from "../keys/subcommands.js";
+import { declareConnection } from "../connection/flags.ts";
+import { declareSnapshot } from "../keys/snapshot-options.ts";
+import { diff, get, history, ls } from "../keys/subcommands.ts";
 import {
   declareExact,
   declareKeyChoice,
   declareOverwrite,
   declareToPrefix,
   declareWriting,
-} from "../keys/write-options.js";
-import { declareMoment } from "../moment-options.js";
-import { declareSecrets } from "../secrets.js";
-import { declareVault } from "../vault-options.js";
+} from "../keys/write-options.ts";
+import { declareMoment } from "../moment-options.ts";
+import { declareSecrets } from "../secrets.ts";
+import { declareVault } from "../vault-options.ts";
 import {
   collect,
   declareChange,
@@ -23,7 +23,7 @@ import {
   underHeading,
   type Subcommand,
   type VerbGroup,
-} from "../verb.js";
+} from "../verb.ts";
 
 function declarePuttingBack(command: Command): void {
   command.argument("[key...]", "exactly these keys, in place of --prefix");
@@ -53,7 +53,7 @@ const restore: Subcommand = {
       ["quorate keys restore --prefix /app/ --revision 500", "as they were then"],
     ]);
   },
-  run: loading(async () => ({ run: (await import("../restore/put-back.js")).restore })),
+  run: loading(async () => ({ run: (await import("../restore/put-back.ts")).restore })),
 };
 
 const undelete: Subcommand = {
@@ -67,7 +67,7 @@ const undelete: Subcommand = {
     examples(command, [["quorate keys undelete --prefix /app/", "the values from before the deletion"]]);
     notes(command, "For Kubernetes, use `quorate restore --namespace NAME --before-deletion`.");
   },
-  run: loading(async () => ({ run: (await import("../restore/put-back.js")).undelete })),
+  run: loading(async () => ({ run: (await import("../restore/put-back.ts")).undelete })),
 };
 
 export const verb: VerbGroup = {

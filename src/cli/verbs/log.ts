@@ -1,16 +1,16 @@
 /** `quorate log`: past runs, from the operator's records or from the hosts'. */
-import { QuorateError } from "../../base/errors/errors.js";
-import type { Spec } from "../../cluster-file/spec.js";
-import { parseJournal } from "../../engine/apply/journal.js";
-import { log, runNamed, type Log } from "../../jobs/logs/log.js";
-import type { Journals } from "../../jobs/run/journals.js";
-import { accessTable, runLines, runsTable, summarizeRun } from "../../render/log-text.js";
-import { eventJson } from "../../render/run-json.js";
-import { logOrLogs } from "../parser/hints.js";
-import { declareSecrets, type SecretOptions } from "../secrets.js";
-import { exit, type Session } from "../session.js";
-import { examples, notes, type Verb } from "../verb.js";
-import { contextOf } from "../world.js";
+import { QuorateError } from "../../base/errors/errors.ts";
+import type { Spec } from "../../cluster-file/spec.ts";
+import { parseJournal } from "../../engine/apply/journal.ts";
+import { log, runNamed, type Log } from "../../jobs/logs/log.ts";
+import type { Journals } from "../../jobs/run/journals.ts";
+import { accessTable, runLines, runsTable, summarizeRun } from "../../render/log-text.ts";
+import { eventJson } from "../../render/run-json.ts";
+import { logOrLogs } from "../parser/hints.ts";
+import { declareSecrets, type SecretOptions } from "../secrets.ts";
+import { exit, type Session } from "../session.ts";
+import { examples, notes, type Verb } from "../verb.ts";
+import { contextOf } from "../world.ts";
 
 interface LogOptions extends SecretOptions {
   readonly hosts?: boolean;

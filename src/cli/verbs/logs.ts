@@ -1,12 +1,12 @@
 /** `quorate logs MEMBER`: the last lines of a member's log, from its host. */
-import { QuorateError } from "../../base/errors/errors.js";
-import type { Context } from "../../jobs/connect/context.js";
-import { followLog, logs } from "../../jobs/logs/logs.js";
-import { logOrLogs } from "../parser/hints.js";
-import { declareSecrets, type SecretOptions } from "../secrets.js";
-import { exit, type Session } from "../session.js";
-import { examples, notes, numberOf, type Verb } from "../verb.js";
-import { contextOf } from "../world.js";
+import { QuorateError } from "../../base/errors/errors.ts";
+import type { Context } from "../../jobs/connect/context.ts";
+import { followLog, logs } from "../../jobs/logs/logs.ts";
+import { logOrLogs } from "../parser/hints.ts";
+import { declareSecrets, type SecretOptions } from "../secrets.ts";
+import { exit, type Session } from "../session.ts";
+import { examples, notes, numberOf, type Verb } from "../verb.ts";
+import { contextOf } from "../world.ts";
 
 /** The name of a run begins with its date. */
 const runPattern = /^\d{4}-\d\d/;

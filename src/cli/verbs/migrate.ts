@@ -1,17 +1,17 @@
 /** `quorate migrate`: move a StatefulSet of Bitnami's chart to etcd's official image. */
-import type { Question } from "../../jobs/run/consent.js";
-import type { JobEvent } from "../../jobs/events.js";
-import { demandOneJob, migrate } from "../../jobs/migrate/migrate.js";
-import { signedLines } from "../../render/backup-text.js";
-import { migrationEndLines, migrationPlanLines } from "../../render/migration-text.js";
-import { keyAdvice } from "../backup/take.js";
-import { declarePods, declareUser } from "../connection/flags.js";
-import { followJob } from "../follow-job.js";
-import { exit } from "../session.js";
-import { declareName, demandName, demandTypedName, type NameOptions } from "../typed-name.js";
-import { declareBackupKeys, declareVaultUrl, type VaultOptions } from "../vault-options.js";
-import { examples, notes, type Verb } from "../verb.js";
-import { contextOf } from "../world.js";
+import type { Question } from "../../jobs/run/consent.ts";
+import type { JobEvent } from "../../jobs/events.ts";
+import { demandOneJob, migrate } from "../../jobs/migrate/migrate.ts";
+import { signedLines } from "../../render/backup-text.ts";
+import { migrationEndLines, migrationPlanLines } from "../../render/migration-text.ts";
+import { keyAdvice } from "../backup/take.ts";
+import { declarePods, declareUser } from "../connection/flags.ts";
+import { followJob } from "../follow-job.ts";
+import { exit } from "../session.ts";
+import { declareName, demandName, demandTypedName, type NameOptions } from "../typed-name.ts";
+import { declareBackupKeys, declareVaultUrl, type VaultOptions } from "../vault-options.ts";
+import { examples, notes, type Verb } from "../verb.ts";
+import { contextOf } from "../world.ts";
 
 interface Options extends NameOptions, VaultOptions {
   readonly image?: string;

@@ -1,14 +1,14 @@
 /** `quorate plan`: what `up` would do. */
-import { textOn } from "../../engine/observe/observation.js";
-import { isEmpty, isOverride, refused } from "../../engine/plan/plan.js";
-import { plan } from "../../jobs/up/plan.js";
-import { planLines } from "../../render/plan-text.js";
-import { planJson } from "../../render/run-json.js";
-import { declarePlanning, type PlanningFlags } from "../planning-flags.js";
-import { exit } from "../session.js";
-import { surveyView } from "../survey-view.js";
-import { examples, type Verb } from "../verb.js";
-import { contextOf } from "../world.js";
+import { textOn } from "../../engine/observe/observation.ts";
+import { isEmpty, isOverride, refused } from "../../engine/plan/plan.ts";
+import { plan } from "../../jobs/up/plan.ts";
+import { planLines } from "../../render/plan-text.ts";
+import { planJson } from "../../render/run-json.ts";
+import { declarePlanning, type PlanningFlags } from "../planning-flags.ts";
+import { exit } from "../session.ts";
+import { surveyView } from "../survey-view.ts";
+import { examples, type Verb } from "../verb.ts";
+import { contextOf } from "../world.ts";
 
 interface PlanOptions extends PlanningFlags {
   readonly diff?: boolean;

@@ -1,22 +1,22 @@
 /** `quorate rebuild MEMBER`: replace wrong or broken data of a member by that of the others. */
-import type { HashComparison } from "../../engine/observe/hashes.js";
-import type { JobEvent } from "../../jobs/events.js";
-import { rebuild } from "../../jobs/recover/rebuild.js";
-import { hashJson, hashLines } from "../../render/hash-lines.js";
-import { invocationOf } from "../connection/access.js";
-import { declareWorkload } from "../connection/flags.js";
-import { followChange } from "../follow-change.js";
-import { forRepair } from "../connection/for-repair.js";
-import { codeOf } from "../print-result.js";
-import { printDiagnosis } from "../recovery-view.js";
-import { declareTrials, printRehearsal, type RehearseFlags } from "../rehearse.js";
-import { exit, type Session } from "../session.js";
-import { demandName, type NameOptions } from "../typed-name.js";
-import { declareLoggedInput } from "../secrets.js";
-import { declareUpkeep, type UpkeepOptions } from "../upkeep-verb.js";
-import { examples, notes, type Verb } from "../verb.js";
-import { contextOf } from "../world.js";
-import { declareRevert } from "../verb.js";
+import type { HashComparison } from "../../engine/observe/hashes.ts";
+import type { JobEvent } from "../../jobs/events.ts";
+import { rebuild } from "../../jobs/recover/rebuild.ts";
+import { hashJson, hashLines } from "../../render/hash-lines.ts";
+import { invocationOf } from "../connection/access.ts";
+import { declareWorkload } from "../connection/flags.ts";
+import { followChange } from "../follow-change.ts";
+import { forRepair } from "../connection/for-repair.ts";
+import { codeOf } from "../print-result.ts";
+import { printDiagnosis } from "../recovery-view.ts";
+import { declareTrials, printRehearsal, type RehearseFlags } from "../rehearse.ts";
+import { exit, type Session } from "../session.ts";
+import { demandName, type NameOptions } from "../typed-name.ts";
+import { declareLoggedInput } from "../secrets.ts";
+import { declareUpkeep, type UpkeepOptions } from "../upkeep-verb.ts";
+import { examples, notes, type Verb } from "../verb.ts";
+import { contextOf } from "../world.ts";
+import { declareRevert } from "../verb.ts";
 
 interface RebuildOptions extends UpkeepOptions, NameOptions, RehearseFlags {
   readonly force?: boolean;

@@ -1,14 +1,14 @@
 /** `quorate recover-space`: compact, defragment, and only then disarm the NOSPACE alarm. */
-import { byHand, quorate, unlessKept, withFile, withoutFile } from "../../base/errors/advice.js";
-import { recoverSpace } from "../../jobs/defrag/recover-space.js";
-import { adviceFor } from "../../platforms/of-cluster.js";
-import { declareConnection } from "../connection/flags.js";
-import { followChange } from "../follow-change.js";
-import { codeOf } from "../print-result.js";
-import { exit } from "../session.js";
-import { declareUpkeep, type UpkeepOptions } from "../upkeep-verb.js";
-import { examples, notes, revision, type Verb } from "../verb.js";
-import { contextOf } from "../world.js";
+import { byHand, quorate, unlessKept, withFile, withoutFile } from "../../base/errors/advice.ts";
+import { recoverSpace } from "../../jobs/defrag/recover-space.ts";
+import { adviceFor } from "../../platforms/of-cluster.ts";
+import { declareConnection } from "../connection/flags.ts";
+import { followChange } from "../follow-change.ts";
+import { codeOf } from "../print-result.ts";
+import { exit } from "../session.ts";
+import { declareUpkeep, type UpkeepOptions } from "../upkeep-verb.ts";
+import { examples, notes, revision, type Verb } from "../verb.ts";
+import { contextOf } from "../world.ts";
 
 interface RecoverOptions extends UpkeepOptions {
   readonly keep?: bigint;

@@ -1,19 +1,19 @@
 /** `quorate recover`: find out what is broken, and repair one case after the other. */
-import type { RecoveryOptions } from "../../engine/recovery/situation.js";
-import type { JobEvent } from "../../jobs/events.js";
-import type { RecoverResult } from "../../jobs/recover/options.js";
-import { recover } from "../../jobs/recover/recover.js";
-import { planLines } from "../../render/plan-text.js";
-import { planJson } from "../../render/run-json.js";
-import { declareConnection } from "../connection/flags.js";
-import { forRepair } from "../connection/for-repair.js";
-import { followChange } from "../follow-change.js";
-import { codeOf, printResult } from "../print-result.js";
-import { printDiagnosis, printSurvivor } from "../recovery-view.js";
-import { declareTrials, printRehearsal, type RehearseFlags } from "../rehearse.js";
-import { declareLoggedInput, declareSecrets, type SecretOptions } from "../secrets.js";
-import type { Session } from "../session.js";
-import { demandName, type NameOptions } from "../typed-name.js";
+import type { RecoveryOptions } from "../../engine/recovery/situation.ts";
+import type { JobEvent } from "../../jobs/events.ts";
+import type { RecoverResult } from "../../jobs/recover/options.ts";
+import { recover } from "../../jobs/recover/recover.ts";
+import { planLines } from "../../render/plan-text.ts";
+import { planJson } from "../../render/run-json.ts";
+import { declareConnection } from "../connection/flags.ts";
+import { forRepair } from "../connection/for-repair.ts";
+import { followChange } from "../follow-change.ts";
+import { codeOf, printResult } from "../print-result.ts";
+import { printDiagnosis, printSurvivor } from "../recovery-view.ts";
+import { declareTrials, printRehearsal, type RehearseFlags } from "../rehearse.ts";
+import { declareLoggedInput, declareSecrets, type SecretOptions } from "../secrets.ts";
+import type { Session } from "../session.ts";
+import { demandName, type NameOptions } from "../typed-name.ts";
 import {
   collect,
   declareChange,
@@ -23,8 +23,8 @@ import {
   revision,
   type ChangeOptions,
   type Verb,
-} from "../verb.js";
-import { contextOf } from "../world.js";
+} from "../verb.ts";
+import { contextOf } from "../world.ts";
 
 interface Options extends RecoveryOptions, SecretOptions, ChangeOptions, NameOptions, RehearseFlags {
   readonly dryRun?: boolean;

@@ -1,11 +1,11 @@
 /** `quorate restart MEMBER…`: restart members that run, without any change. */
-import { QuorateError } from "../../base/errors/errors.js";
-import { restart } from "../../jobs/up/restart.js";
-import { followChange } from "../follow-change.js";
-import { printDone } from "../print-result.js";
-import { declareUpkeep, type UpkeepOptions } from "../upkeep-verb.js";
-import { examples, type Verb } from "../verb.js";
-import { contextOf } from "../world.js";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { restart } from "../../jobs/up/restart.ts";
+import { followChange } from "../follow-change.ts";
+import { printDone } from "../print-result.ts";
+import { declareUpkeep, type UpkeepOptions } from "../upkeep-verb.ts";
+import { examples, type Verb } from "../verb.ts";
+import { contextOf } from "../world.ts";
 
 export const verb: Verb = {
   declare(command) {

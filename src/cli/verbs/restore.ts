@@ -1,15 +1,15 @@
 /** `quorate restore`: four jobs behind one command line. Each has its file in cli/restore. */
-import { declareConnection } from "../connection/flags.js";
-import { forRepair } from "../connection/for-repair.js";
-import { restoreCluster } from "../restore/cluster.js";
-import { toDirectories } from "../restore/directories.js";
-import { declareJobs, type RestoreFlags } from "../restore/flags.js";
-import { jobOf } from "../restore/job.js";
-import { intoNamespace } from "../restore/namespace.js";
-import { undoRestore } from "../restore/undo.js";
-import { declareLoggedInput, declareSecrets } from "../secrets.js";
-import { declareVault } from "../vault-options.js";
-import { examples, notes, type Verb } from "../verb.js";
+import { declareConnection } from "../connection/flags.ts";
+import { forRepair } from "../connection/for-repair.ts";
+import { restoreCluster } from "../restore/cluster.ts";
+import { toDirectories } from "../restore/directories.ts";
+import { declareJobs, type RestoreFlags } from "../restore/flags.ts";
+import { jobOf } from "../restore/job.ts";
+import { intoNamespace } from "../restore/namespace.ts";
+import { undoRestore } from "../restore/undo.ts";
+import { declareLoggedInput, declareSecrets } from "../secrets.ts";
+import { declareVault } from "../vault-options.ts";
+import { examples, notes, type Verb } from "../verb.ts";
 
 export const verb: Verb = {
   declare(command) {

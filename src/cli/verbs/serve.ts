@@ -1,19 +1,19 @@
 /** `quorate serve`: one resident process that observes clusters, runs their schedules, notifies, and serves a page. */
 import { existsSync } from "node:fs";
 import { Option } from "commander";
-import { QuorateError } from "../../base/errors/errors.js";
-import { readAudit } from "../../serve/web/audit.js";
-import { auditFileOf } from "../../serve/web/serve.js";
-import { withoutAccess } from "../../world/access.js";
-import { declareConnection } from "../connection/flags.js";
-import { declareSecrets } from "../secrets.js";
-import { runInForeground } from "../serve/foreground.js";
-import { install } from "../serve/install.js";
-import { configure, type ServeOptions } from "../serve/options.js";
-import { pauseOrResume } from "../serve/pause.js";
-import { exit, type Session } from "../session.js";
-import { declareVault } from "../vault-options.js";
-import { examples, seconds, underHeading, type Verb } from "../verb.js";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { readAudit } from "../../serve/web/audit.ts";
+import { auditFileOf } from "../../serve/web/serve.ts";
+import { withoutAccess } from "../../world/access.ts";
+import { declareConnection } from "../connection/flags.ts";
+import { declareSecrets } from "../secrets.ts";
+import { runInForeground } from "../serve/foreground.ts";
+import { install } from "../serve/install.ts";
+import { configure, type ServeOptions } from "../serve/options.ts";
+import { pauseOrResume } from "../serve/pause.ts";
+import { exit, type Session } from "../session.ts";
+import { declareVault } from "../vault-options.ts";
+import { examples, seconds, underHeading, type Verb } from "../verb.ts";
 
 export const verb: Verb = {
   declare(command) {

@@ -1,7 +1,7 @@
 /** `quorate state`: export this machine's records of a cluster as one encrypted file, import or rebuild them, or print the applied file. */
 import type { Command } from "commander";
-import { declareSecrets } from "../secrets.js";
-import { collect, examples, loading, notes, type Subcommand, type VerbGroup } from "../verb.js";
+import { declareSecrets } from "../secrets.ts";
+import { collect, examples, loading, notes, type Subcommand, type VerbGroup } from "../verb.ts";
 
 const declarePassphrase = (command: Command): Command =>
   command.option(
@@ -34,7 +34,7 @@ const exportState: Subcommand = {
         "With --for, its only keys are that person's and the one that signs backups.",
     );
   },
-  run: loading(() => import("../state/export.js")),
+  run: loading(() => import("../state/export.ts")),
 };
 
 const importState: Subcommand = {
@@ -46,7 +46,7 @@ const importState: Subcommand = {
       .option("--replace", "move existing records aside; nothing is deleted");
     examples(command, [["quorate state import etcd-state.age", "on another machine, in an empty directory"]]);
   },
-  run: loading(() => import("../state/import.js")),
+  run: loading(() => import("../state/import.ts")),
 };
 
 const rebuild: Subcommand = {
@@ -55,7 +55,7 @@ const rebuild: Subcommand = {
     declareSecrets(command.option("-y, --yes", "do not ask").allowExcessArguments(), { ca: "use" });
     examples(command, [["quorate state rebuild", "in the directory of the cluster file"]]);
   },
-  run: loading(() => import("../state/rebuild.js")),
+  run: loading(() => import("../state/rebuild.ts")),
 };
 
 const file: Subcommand = {
@@ -65,7 +65,7 @@ const file: Subcommand = {
     examples(command, [["quorate state file | diff - cluster.yaml", "what differs in this machine's file"]]);
     notes(command, "Exit codes: 0 printed, 1 failure, 3 printed from a copy that no operator has signed.");
   },
-  run: loading(() => import("../state/file.js")),
+  run: loading(() => import("../state/file.ts")),
 };
 
 export const verb: VerbGroup = {

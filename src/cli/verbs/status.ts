@@ -1,19 +1,19 @@
 /** `quorate status`: the verdict with the next step, then one line per member. */
-import { specBehind } from "../../cluster-file/connection.js";
-import { platformOfCluster } from "../../platforms/of-cluster.js";
-import { latestLine } from "../../render/backup-text.js";
-import { clientLines } from "../../render/client-lines.js";
-import { problemLines } from "../../render/error-text.js";
-import { idleHealingLines } from "../../render/repair-text.js";
-import { membersTable, statusTable, unexpectedLines } from "../../render/status-table.js";
-import { verdictLines } from "../../render/verdict-text.js";
-import { fitted } from "../../render/wrap.js";
-import { invocationOf } from "../connection/access.js";
-import { declareConnection } from "../connection/flags.js";
-import { declareSecrets } from "../secrets.js";
-import { codeOfStatus, readStatus, type StatusFlags } from "../status/read.js";
-import { examples, notes, type Verb } from "../verb.js";
-import { diskWarnings } from "../../render/disk-text.js";
+import { specBehind } from "../../cluster-file/connection.ts";
+import { platformOfCluster } from "../../platforms/of-cluster.ts";
+import { latestLine } from "../../render/backup-text.ts";
+import { clientLines } from "../../render/client-lines.ts";
+import { problemLines } from "../../render/error-text.ts";
+import { idleHealingLines } from "../../render/repair-text.ts";
+import { membersTable, statusTable, unexpectedLines } from "../../render/status-table.ts";
+import { verdictLines } from "../../render/verdict-text.ts";
+import { fitted } from "../../render/wrap.ts";
+import { invocationOf } from "../connection/access.ts";
+import { declareConnection } from "../connection/flags.ts";
+import { declareSecrets } from "../secrets.ts";
+import { codeOfStatus, readStatus, type StatusFlags } from "../status/read.ts";
+import { examples, notes, type Verb } from "../verb.ts";
+import { diskWarnings } from "../../render/disk-text.ts";
 
 export const verb: Verb = {
   declare(command) {
@@ -37,7 +37,7 @@ export const verb: Verb = {
   },
 
   async run(session, paths, options: StatusFlags) {
-    if (paths.length > 0) return (await import("../status/several.js")).printSeveral(session, paths, options);
+    if (paths.length > 0) return (await import("../status/several.ts")).printSeveral(session, paths, options);
     const report = await readStatus(session, options);
     const { verdict, backup, healing, connection, rows, unexpected, trouble } = report;
     session.answer(report.json);

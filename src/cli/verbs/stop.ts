@@ -1,12 +1,12 @@
 /** `quorate stop [MEMBER]`: end every process, or that of one member; the data is kept. */
-import { quorateText } from "../../base/errors/instructions.js";
-import { stop } from "../../jobs/up/stop.js";
-import { invocationOf } from "../connection/access.js";
-import { followChange } from "../follow-change.js";
-import { codeOf, printDone } from "../print-result.js";
-import { declareUpkeep, type UpkeepOptions } from "../upkeep-verb.js";
-import { examples, type Verb } from "../verb.js";
-import { contextOf } from "../world.js";
+import { quorateText } from "../../base/errors/instructions.ts";
+import { stop } from "../../jobs/up/stop.ts";
+import { invocationOf } from "../connection/access.ts";
+import { followChange } from "../follow-change.ts";
+import { codeOf, printDone } from "../print-result.ts";
+import { declareUpkeep, type UpkeepOptions } from "../upkeep-verb.ts";
+import { examples, type Verb } from "../verb.ts";
+import { contextOf } from "../world.ts";
 
 export const verb: Verb = {
   declare(command) {

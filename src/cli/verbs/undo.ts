@@ -1,16 +1,16 @@
 /** `quorate undo`: apply the cluster file from before a run, as a plan like any other. */
-import { quorateText } from "../../base/errors/instructions.js";
-import { undo } from "../../jobs/up/undo.js";
-import type { JobEvent } from "../../jobs/events.js";
-import { unifiedDiff } from "../../render/diff.js";
-import { diffLines } from "../../render/diff-text.js";
-import { invocationOf } from "../connection/access.js";
-import { followChange } from "../follow-change.js";
-import { declarePlanning, type PlanningFlags } from "../planning-flags.js";
-import { printProof } from "../prove.js";
-import type { Session } from "../session.js";
-import { examples, notes, type Verb } from "../verb.js";
-import { contextOf } from "../world.js";
+import { quorateText } from "../../base/errors/instructions.ts";
+import { undo } from "../../jobs/up/undo.ts";
+import type { JobEvent } from "../../jobs/events.ts";
+import { unifiedDiff } from "../../render/diff.ts";
+import { diffLines } from "../../render/diff-text.ts";
+import { invocationOf } from "../connection/access.ts";
+import { followChange } from "../follow-change.ts";
+import { declarePlanning, type PlanningFlags } from "../planning-flags.ts";
+import { printProof } from "../prove.ts";
+import type { Session } from "../session.ts";
+import { examples, notes, type Verb } from "../verb.ts";
+import { contextOf } from "../world.ts";
 
 interface UndoOptions extends PlanningFlags {
   readonly yes?: boolean;

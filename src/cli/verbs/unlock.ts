@@ -1,13 +1,13 @@
 /** `quorate unlock`: show who holds the cluster's lock, and release it. */
-import { quorateText } from "../../base/errors/instructions.js";
-import { lockHolders, unlock } from "../../jobs/unlock/unlock.js";
-import type { HeldLock } from "../../jobs/run/locking.js";
-import { demandConsent } from "../ask.js";
-import { invocationOf } from "../connection/access.js";
-import { declareSecrets, type SecretOptions } from "../secrets.js";
-import { exit } from "../session.js";
-import { examples, notes, type Verb } from "../verb.js";
-import { contextOf } from "../world.js";
+import { quorateText } from "../../base/errors/instructions.ts";
+import { lockHolders, unlock } from "../../jobs/unlock/unlock.ts";
+import type { HeldLock } from "../../jobs/run/locking.ts";
+import { demandConsent } from "../ask.ts";
+import { invocationOf } from "../connection/access.ts";
+import { declareSecrets, type SecretOptions } from "../secrets.ts";
+import { exit } from "../session.ts";
+import { examples, notes, type Verb } from "../verb.ts";
+import { contextOf } from "../world.ts";
 
 interface UnlockOptions extends SecretOptions {
   readonly steal?: boolean;

@@ -1,14 +1,14 @@
 /** `quorate up`: create or change the cluster as the file says, and check that it is healthy. */
-import { invariant } from "../../base/errors/errors.js";
-import { up } from "../../jobs/up/up.js";
-import type { Question } from "../../jobs/run/consent.js";
-import { followChange } from "../follow-change.js";
-import { declarePlanning, type PlanningFlags } from "../planning-flags.js";
-import { printProof } from "../prove.js";
-import { demandSavedPlan } from "../saved-plan.js";
-import { declareChange, examples, notes, type ChangeOptions, type Verb } from "../verb.js";
-import { contextOf } from "../world.js";
-import { printWayBack } from "../print-result.js";
+import { invariant } from "../../base/errors/errors.ts";
+import { up } from "../../jobs/up/up.ts";
+import type { Question } from "../../jobs/run/consent.ts";
+import { followChange } from "../follow-change.ts";
+import { declarePlanning, type PlanningFlags } from "../planning-flags.ts";
+import { printProof } from "../prove.ts";
+import { demandSavedPlan } from "../saved-plan.ts";
+import { declareChange, examples, notes, type ChangeOptions, type Verb } from "../verb.ts";
+import { contextOf } from "../world.ts";
+import { printWayBack } from "../print-result.ts";
 
 interface UpOptions extends PlanningFlags, ChangeOptions {
   readonly plan?: string;

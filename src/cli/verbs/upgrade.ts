@@ -1,16 +1,16 @@
 /** `quorate upgrade`: change the version of etcd by a safe path, or check whether an upgrade will work. */
 import { Option, type Command } from "commander";
-import { QuorateError } from "../../base/errors/errors.js";
-import { upgrade } from "../../jobs/upgrade/upgrade.js";
-import type { CheckFlags } from "../check-upgrade.js";
-import { declareConnection } from "../connection/flags.js";
-import { flagTarget } from "../connection/target.js";
-import { followChange } from "../follow-change.js";
-import { declarePlanning, type PlanningFlags } from "../planning-flags.js";
-import { printProof } from "../prove.js";
-import type { Session } from "../session.js";
-import { collect, examples, notes, rarely, underHeading, type Verb } from "../verb.js";
-import { contextOf } from "../world.js";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { upgrade } from "../../jobs/upgrade/upgrade.ts";
+import type { CheckFlags } from "../check-upgrade.ts";
+import { declareConnection } from "../connection/flags.ts";
+import { flagTarget } from "../connection/target.ts";
+import { followChange } from "../follow-change.ts";
+import { declarePlanning, type PlanningFlags } from "../planning-flags.ts";
+import { printProof } from "../prove.ts";
+import type { Session } from "../session.ts";
+import { collect, examples, notes, rarely, underHeading, type Verb } from "../verb.ts";
+import { contextOf } from "../world.ts";
 
 interface UpgradeOptions extends PlanningFlags, CheckFlags {
   readonly yes?: boolean;
@@ -59,7 +59,7 @@ export const verb: Verb = {
   },
 
   async run(session, _args, options: UpgradeOptions) {
-    if (options.check === true) return (await import("../check-upgrade.js")).printUpgradeCheck(session, options);
+    if (options.check === true) return (await import("../check-upgrade.ts")).printUpgradeCheck(session, options);
     const to = demandUpgrade(session, options);
     const context = contextOf(session, options);
     return printProof(session, await upgrade(context, { ...options, ...followChange(session, context, options), to }));

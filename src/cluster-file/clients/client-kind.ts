@@ -1,5 +1,5 @@
 /** What differs between the programs to which a cluster is handed. */
-import type { Spec } from "../spec.js";
+import type { Spec } from "../spec.ts";
 
 export type ClientName = "kubeadm" | "kube-apiserver" | "flannel" | "patroni";
 

@@ -1,10 +1,10 @@
 /** The programs to which a cluster is handed, and the files that each of them gets. */
-import { flannel } from "./flannel.js";
-import { kubeadm, kubeApiServer } from "./kubernetes.js";
-import { patroni } from "./patroni.js";
+import { flannel } from "./flannel.ts";
+import { kubeadm, kubeApiServer } from "./kubernetes.ts";
+import { patroni } from "./patroni.ts";
 import { posix } from "node:path";
-import { notice } from "../../base/files/notice.js";
-import type { ClientKind, ClientName, ClientSettings } from "./client-kind.js";
+import { notice } from "../../base/files/notice.ts";
+import type { ClientKind, ClientName, ClientSettings } from "./client-kind.ts";
 
 export const clientKinds: Readonly<Record<ClientName, ClientKind>> = {
   kubeadm,

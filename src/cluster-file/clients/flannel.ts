@@ -1,6 +1,6 @@
 /** flanneld with etcd as its store. It reads each of its flags from a variable too. */
 import { posix } from "node:path";
-import type { ClientKind } from "./client-kind.js";
+import type { ClientKind } from "./client-kind.ts";
 
 /** flannel joins its prefix and its keys as a path, which drops a doubled slash. */
 export const keysBelow = (flannelPrefix: string): string => posix.join(flannelPrefix, "/");

@@ -1,6 +1,6 @@
 /** kube-apiserver, started by hand or by kubeadm. */
 import { stringify } from "yaml";
-import type { ClientKind } from "./client-kind.js";
+import type { ClientKind } from "./client-kind.ts";
 
 const apiServer: Omit<ClientKind, "file" | "text"> = {
   // Not below `pki`, which `kubeadm reset` empties.

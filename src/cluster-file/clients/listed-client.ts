@@ -1,7 +1,7 @@
 /** A client under `clients` in the cluster file, on one of its hosts. */
-import { invariant } from "../../base/errors/errors.js";
-import type { HostSpec, Spec } from "../spec.js";
-import type { TlsFiles } from "./every-kind.js";
+import { invariant } from "../../base/errors/errors.ts";
+import type { HostSpec, Spec } from "../spec.ts";
+import type { TlsFiles } from "./every-kind.ts";
 
 export const listedKinds = ["kubeadm", "kube-apiserver", "flannel"] as const;
 

@@ -1,6 +1,6 @@
 /** The section `etcd3` of Patroni's configuration. */
 import { stringify } from "yaml";
-import type { ClientKind } from "./client-kind.js";
+import type { ClientKind } from "./client-kind.ts";
 
 export const patroni: ClientKind = {
   file: "patroni-etcd.yml",

@@ -1,7 +1,7 @@
-import { QuorateError } from "../../base/errors/errors.js";
-import { whyUnreadable } from "../../base/files/bounded-file.js";
-import { readSecretLine } from "../../base/files/secret-file.js";
-import type { Password } from "../login.js";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { whyUnreadable } from "../../base/files/bounded-file.ts";
+import { readSecretLine } from "../../base/files/secret-file.ts";
+import type { Password } from "../login.ts";
 
 /**
  * The first line of a file, which is read at each login, so that a changed password takes effect. While the file is

@@ -1,15 +1,15 @@
 /** A connection file of the right shape → the connection. */
-import type { BackupSpec } from "../backup-spec.js";
-import { connectionTo, defaultName, loginOf } from "../connection-to.js";
-import type { Connection } from "../connection.js";
-import { operatorPath, type FileContext } from "../file-context.js";
-import { resolveHeal } from "../heal.js";
-import { parseDuration } from "../quantities.js";
-import type { ReleaseSpec } from "../release-spec.js";
-import { resolveBackup } from "../resolve/backup.js";
-import { resolveRelease } from "../resolve/resolve.js";
-import { passwordIn } from "./password.js";
-import { timeoutFields, type ConnectionFile } from "./shape.js";
+import type { BackupSpec } from "../backup-spec.ts";
+import { connectionTo, defaultName, loginOf } from "../connection-to.ts";
+import type { Connection } from "../connection.ts";
+import { operatorPath, type FileContext } from "../file-context.ts";
+import { resolveHeal } from "../heal.ts";
+import { parseDuration } from "../quantities.ts";
+import type { ReleaseSpec } from "../release-spec.ts";
+import { resolveBackup } from "../resolve/backup.ts";
+import { resolveRelease } from "../resolve/resolve.ts";
+import { passwordIn } from "./password.ts";
+import { timeoutFields, type ConnectionFile } from "./shape.ts";
 
 /** The parts that a cluster file has too. */
 export interface Sections {

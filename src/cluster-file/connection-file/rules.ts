@@ -1,15 +1,15 @@
 /** The rules for a connection file. Its files are checked when they are used, so that reading backups needs none. */
-import { defaultName, endpointForms, endpointIn, mostEndpoints, shownEndpoint } from "../connection-to.js";
-import type { FileContext } from "../file-context.js";
-import { healLimits } from "../heal.js";
-import { isMetricsUrl, metricsUrlForms } from "../metrics-urls.js";
-import type { Problem, YamlPath } from "../problem.js";
-import { parseDuration } from "../quantities.js";
-import { backup } from "../rules/backup.js";
-import { clusterName } from "../rules/names.js";
-import { release } from "../rules/release.js";
-import { endpointTexts, sectionsOf } from "./resolve.js";
-import { timeoutFields, type ConnectionFile } from "./shape.js";
+import { defaultName, endpointForms, endpointIn, mostEndpoints, shownEndpoint } from "../connection-to.ts";
+import type { FileContext } from "../file-context.ts";
+import { healLimits } from "../heal.ts";
+import { isMetricsUrl, metricsUrlForms } from "../metrics-urls.ts";
+import type { Problem, YamlPath } from "../problem.ts";
+import { parseDuration } from "../quantities.ts";
+import { backup } from "../rules/backup.ts";
+import { clusterName } from "../rules/names.ts";
+import { release } from "../rules/release.ts";
+import { endpointTexts, sectionsOf } from "./resolve.ts";
+import { timeoutFields, type ConnectionFile } from "./shape.ts";
 
 export function judgeConnectionFile(file: ConnectionFile, context: FileContext): Problem[] {
   const sections = sectionsOf(file, context);

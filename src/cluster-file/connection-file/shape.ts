@@ -1,9 +1,9 @@
 /** The shape of a connection file: a cluster that quorate reaches as a client, without its hosts. */
 import * as z from "zod/mini";
-import { healDescription, healFields, healMode } from "../heal.js";
-import { backupShape } from "../shape/backup.js";
-import { one, optional, several, text } from "../shape/fields.js";
-import { release } from "../shape/parts.js";
+import { healDescription, healFields, healMode } from "../heal.ts";
+import { backupShape } from "../shape/backup.ts";
+import { one, optional, several, text } from "../shape/fields.ts";
+import { release } from "../shape/parts.ts";
 
 export const connectionFileSchema = z.strictObject({
   name: text("name", "Name of the cluster in messages, backups and metrics. Default: etcd."),

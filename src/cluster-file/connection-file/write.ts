@@ -1,7 +1,7 @@
 /** Connection → the text of a connection file. */
-import type { Connection } from "../connection.js";
-import { emitEntry, type Emittable } from "../write.js";
-import { timeoutFields } from "./shape.js";
+import type { Connection } from "../connection.ts";
+import { emitEntry, type Emittable } from "../write.ts";
+import { timeoutFields } from "./shape.ts";
 
 const head = "# A cluster that quorate reaches as a client. Every field: docs/connect.md";
 

@@ -1,5 +1,5 @@
 /** Flags that a cluster file may not set, and why: quorate sets them itself, or they put data or trust at risk. */
-import { words } from "./lines.js";
+import { words } from "./lines.ts";
 
 const all = (names: string, why: string, instead: string): [string, Forbidden][] =>
   words(names).map((name) => [name, { why, instead }]);

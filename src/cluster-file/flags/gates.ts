@@ -2,7 +2,7 @@
  * Feature gates. etcd 3.6 and later set them with `feature-gates: InitialCorruptCheck=true`; earlier versions have a
  * separate flag for some of them. From server/features/etcd_features.go of 3.6.14 and 3.7.1.
  */
-import { compareVersions } from "../../base/versions/versions.js";
+import { compareVersions } from "../../base/versions/versions.ts";
 
 interface Gate {
   /** The flag with the same effect in versions before 3.6. */

@@ -1,7 +1,7 @@
 /** Types of flag values, where quorate accepts more forms than etcd or knows which values etcd refuses. */
-import { goDuration, parseDuration, parseSize } from "../quantities.js";
-import { parseFlag } from "../text/spelling.js";
-import { words } from "./lines.js";
+import { goDuration, parseDuration, parseSize } from "../quantities.ts";
+import { parseFlag } from "../text/spelling.ts";
+import { words } from "./lines.ts";
 
 export type SettingKind =
   | "bytes"

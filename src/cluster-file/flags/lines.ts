@@ -2,7 +2,7 @@
  * The flags of each line (minor version) of etcd. Each flag was tried with the binaries of 3.4.23, 3.5.30 and 3.6.16.
  * 3.7 and `since` are from the flag definitions in the sources (embed/config.go, etcdmain/config.go).
  */
-import { compareVersions, lineOf } from "../../base/versions/versions.js";
+import { compareVersions, lineOf } from "../../base/versions/versions.ts";
 
 export const words = (text: string): string[] => text.trim().split(/\s+/);
 

@@ -2,7 +2,7 @@
  * A member is listed at its entry in `initial-cluster`. etcd also starts if it advertises another name of the same
  * address, which only the member itself may be able to resolve, or none at all.
  */
-import { initialMembers } from "./initial-cluster.js";
+import { initialMembers } from "./initial-cluster.ts";
 
 const isUrl = (url: string): boolean => /^https?:/.test(url) && URL.canParse(url);
 

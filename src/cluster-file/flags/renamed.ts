@@ -1,6 +1,6 @@
 /** Settings whose name differs between versions of etcd, or that newer versions replace by another one. */
-import { flagOfGate, gateOfFlag, gatesOf } from "./gates.js";
-import { flagsOf } from "./lines.js";
+import { flagOfGate, gateOfFlag, gatesOf } from "./gates.ts";
+import { flagsOf } from "./lines.ts";
 
 /**
  * A setting independent of its name in a version: `{ gate }` for a feature gate of 3.6, or else the name without

@@ -1,8 +1,8 @@
 /** Descriptions of settings that a version does not support. */
-import { nearest } from "../text/nearest.js";
-import { flagOfGate } from "./gates.js";
-import { everyFlag, firstPatchWith, flagsOf, linesWith } from "./lines.js";
-import { type CanonicalFlag, alternativeTo } from "./renamed.js";
+import { nearest } from "../text/nearest.ts";
+import { flagOfGate } from "./gates.ts";
+import { everyFlag, firstPatchWith, flagsOf, linesWith } from "./lines.ts";
+import { type CanonicalFlag, alternativeTo } from "./renamed.ts";
 
 export interface SettingProblem {
   /** Name of the setting in the file. */

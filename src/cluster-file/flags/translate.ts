@@ -2,9 +2,9 @@
  * Settings → the flags that an exact version accepts. A file may use the names of any version of etcd. quorate
  * translates them, so that etcd starts, and reports every setting that it changes or leaves out.
  */
-import { readGates, booleanOf, writeGates } from "./gates.js";
-import { everyFlag } from "./lines.js";
-import { canonicalFlagOf, keyOf, spellingIn, type CanonicalFlag, replacedFlagOf } from "./renamed.js";
+import { readGates, booleanOf, writeGates } from "./gates.ts";
+import { everyFlag } from "./lines.ts";
+import { canonicalFlagOf, keyOf, spellingIn, type CanonicalFlag, replacedFlagOf } from "./renamed.ts";
 import {
   noSuchSetting,
   notAGate,
@@ -12,8 +12,8 @@ import {
   unsupportedSetting,
   conflictingValues,
   type SettingProblem,
-} from "./setting-problem.js";
-import { compareVersions, lineOf } from "../../base/versions/versions.js";
+} from "./setting-problem.ts";
+import { compareVersions, lineOf } from "../../base/versions/versions.ts";
 
 /** Flag name → value, as etcd reads it. */
 export type Settings = Readonly<Record<string, string>>;

@@ -1,6 +1,6 @@
 /** The settings of a member with which a throw-away etcd may be started. Pure. */
-import { settingValue } from "./kinds.js";
-import { words } from "./lines.js";
+import { settingValue } from "./kinds.ts";
+import { words } from "./lines.ts";
 
 /** They name a path, a listener or another server, or change what the process is. The trial has its own. */
 const redirected: ReadonlySet<string> = new Set(

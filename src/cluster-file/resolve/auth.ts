@@ -1,7 +1,7 @@
-import type { AuthSpec, PasswordSource, UserSpec } from "../auth-spec.js";
-import { grantText, parseGrant } from "../grant.js";
-import type { ClusterFile } from "../shape/schema.js";
-import { operatorPath, type FileContext } from "../file-context.js";
+import type { AuthSpec, PasswordSource, UserSpec } from "../auth-spec.ts";
+import { grantText, parseGrant } from "../grant.ts";
+import type { ClusterFile } from "../shape/schema.ts";
+import { operatorPath, type FileContext } from "../file-context.ts";
 
 type Written = NonNullable<ClusterFile["auth"]>;
 type WrittenUser = NonNullable<Written["users"]>[string];

@@ -1,9 +1,9 @@
-import { Secret } from "../../base/errors/secret.js";
-import { backupOf, type BackupSpec, type Keep, type LocationSpec, type PingSpec } from "../backup-spec.js";
-import { operatorPath, type FileContext } from "../file-context.js";
-import { parseDuration } from "../quantities.js";
-import type { ClusterFile } from "../shape/schema.js";
-import { parseVault } from "../vault-url.js";
+import { Secret } from "../../base/errors/secret.ts";
+import { backupOf, type BackupSpec, type Keep, type LocationSpec, type PingSpec } from "../backup-spec.ts";
+import { operatorPath, type FileContext } from "../file-context.ts";
+import { parseDuration } from "../quantities.ts";
+import type { ClusterFile } from "../shape/schema.ts";
+import { parseVault } from "../vault-url.ts";
 
 type Written = NonNullable<ClusterFile["backup"]>;
 

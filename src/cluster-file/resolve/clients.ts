@@ -1,11 +1,11 @@
 /** The listed clients, one for each host, with every default filled in. */
 import { posix } from "node:path";
-import { clientKinds, tlsFilesIn } from "../clients/every-kind.js";
-import { listedKinds, type ClientPaths, type ListedClient, type ListedKind } from "../clients/listed-client.js";
-import type { FileContext } from "../file-context.js";
-import type { ClusterFile } from "../shape/schema.js";
-import { tidy } from "../spec.js";
-import { resolveSsh } from "./member.js";
+import { clientKinds, tlsFilesIn } from "../clients/every-kind.ts";
+import { listedKinds, type ClientPaths, type ListedClient, type ListedKind } from "../clients/listed-client.ts";
+import type { FileContext } from "../file-context.ts";
+import type { ClusterFile } from "../shape/schema.ts";
+import { tidy } from "../spec.ts";
+import { resolveSsh } from "./member.ts";
 
 export function resolveClients(file: ClusterFile, context: FileContext): ListedClient[] {
   const units: Readonly<Record<ListedKind, string | undefined>> = {

@@ -1,6 +1,6 @@
-import { faults, type DrillSpec } from "../drill.js";
-import { parseDuration } from "../quantities.js";
-import type { ClusterFile } from "../shape/schema.js";
+import { faults, type DrillSpec } from "../drill.ts";
+import { parseDuration } from "../quantities.ts";
+import type { ClusterFile } from "../shape/schema.ts";
 
 export const resolveDrill = (written: NonNullable<ClusterFile["drill"]>): DrillSpec => ({
   everyMs: parseDuration(written.every) ?? 0,

@@ -1,7 +1,7 @@
 /** One listener of a member: the URL that others dial, and the URLs that etcd binds. */
-import { isAnyAddress, isIPv6, isLoopback, parseAddress, urlOf } from "../address.js";
-import type { Endpoint } from "../spec.js";
-import type { MemberEntry } from "./entries.js";
+import { isAnyAddress, isIPv6, isLoopback, parseAddress, urlOf } from "../address.ts";
+import type { Endpoint } from "../spec.ts";
+import type { MemberEntry } from "./entries.ts";
 
 export interface EndpointDefaults {
   readonly scheme: "http" | "https";

@@ -1,6 +1,6 @@
 /** The members of a cluster file in one form, whether the file has a list or a mapping. */
-import type { YamlPath } from "../problem.js";
-import type { ClusterFile } from "../shape/schema.js";
+import type { YamlPath } from "../problem.ts";
+import type { ClusterFile } from "../shape/schema.ts";
 
 type Written = Extract<ClusterFile["members"], readonly unknown[]>[number];
 

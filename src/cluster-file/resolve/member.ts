@@ -1,12 +1,12 @@
 /** One member, with every default filled in. */
 import { basename, join } from "node:path";
-import { tidy, type HostSpec, type MemberSpec, type PathsSpec } from "../spec.js";
-import type { ClusterFile } from "../shape/schema.js";
-import { operatorPath, type FileContext } from "../file-context.js";
-import { kubeadmPaths } from "../kubeadm.js";
-import { canonical, resolveEndpoint } from "./endpoint.js";
-import type { MemberEntry } from "./entries.js";
-import { stateRoot } from "../state-root.js";
+import { tidy, type HostSpec, type MemberSpec, type PathsSpec } from "../spec.ts";
+import type { ClusterFile } from "../shape/schema.ts";
+import { operatorPath, type FileContext } from "../file-context.ts";
+import { kubeadmPaths } from "../kubeadm.ts";
+import { canonical, resolveEndpoint } from "./endpoint.ts";
+import type { MemberEntry } from "./entries.ts";
+import { stateRoot } from "../state-root.ts";
 
 /** Client ports of a local cluster's members; the peer port is the next one. */
 export const localPorts = [2379, 22379, 32379, 42379, 52379, 62379, 12379] as const;

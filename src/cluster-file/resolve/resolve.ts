@@ -1,21 +1,21 @@
 /** A file of the right shape → the spec. Never fails: invalid values are kept for the rules to report. */
-import { Secret } from "../../base/errors/secret.js";
-import { pathText } from "../problem.js";
-import { settingValue } from "../flags/kinds.js";
-import { resolveHeal } from "../heal.js";
-import { resolveMaintenance } from "../maintenance.js";
-import { parseSize } from "../quantities.js";
-import type { ClusterFile } from "../shape/schema.js";
-import type { ReleaseSpec } from "../release-spec.js";
-import type { ConsumersSpec, ServiceSpec, Spec } from "../spec.js";
-import { operatorPath, type FileContext } from "../file-context.js";
-import { memberEntries, spareEntriesOf, type MemberEntry } from "./entries.js";
-import { resolveAuth } from "./auth.js";
-import { resolveDrill } from "./drill.js";
-import { resolveBackup } from "./backup.js";
-import { localSlots, resolveMember } from "./member.js";
-import { nodeLoginTls, resolveTls, writtenTls } from "./tls.js";
-import { resolveClients } from "./clients.js";
+import { Secret } from "../../base/errors/secret.ts";
+import { pathText } from "../problem.ts";
+import { settingValue } from "../flags/kinds.ts";
+import { resolveHeal } from "../heal.ts";
+import { resolveMaintenance } from "../maintenance.ts";
+import { parseSize } from "../quantities.ts";
+import type { ClusterFile } from "../shape/schema.ts";
+import type { ReleaseSpec } from "../release-spec.ts";
+import type { ConsumersSpec, ServiceSpec, Spec } from "../spec.ts";
+import { operatorPath, type FileContext } from "../file-context.ts";
+import { memberEntries, spareEntriesOf, type MemberEntry } from "./entries.ts";
+import { resolveAuth } from "./auth.ts";
+import { resolveDrill } from "./drill.ts";
+import { resolveBackup } from "./backup.ts";
+import { localSlots, resolveMember } from "./member.ts";
+import { nodeLoginTls, resolveTls, writtenTls } from "./tls.ts";
+import { resolveClients } from "./clients.ts";
 
 /** What the rules check: the spec, and the file that it was made from. */
 export interface Candidate {

@@ -1,11 +1,11 @@
 /** The TLS part, with every default filled in. */
 import { join } from "node:path";
-import { nodeLoginFiles, nodeLoginFolder } from "../kubeadm.js";
-import { parseDuration } from "../quantities.js";
-import type { ClusterFile } from "../shape/schema.js";
-import type { SuppliedPair, TlsSpec } from "../spec.js";
-import { operatorPath, type FileContext } from "../file-context.js";
-import { canonical } from "./endpoint.js";
+import { nodeLoginFiles, nodeLoginFolder } from "../kubeadm.ts";
+import { parseDuration } from "../quantities.ts";
+import type { ClusterFile } from "../shape/schema.ts";
+import type { SuppliedPair, TlsSpec } from "../spec.ts";
+import { operatorPath, type FileContext } from "../file-context.ts";
+import { canonical } from "./endpoint.ts";
 
 type WrittenTls = Exclude<NonNullable<ClusterFile["tls"]>, string>;
 

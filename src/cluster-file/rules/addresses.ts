@@ -1,8 +1,8 @@
 /** Addresses that others dial: the members', and extra names in certificates. */
-import { isLoopback, parseAddress, parseCertificateName, undiallable } from "../address.js";
-import { quoted, type Problem, type YamlPath } from "../problem.js";
-import type { Candidate } from "../resolve/resolve.js";
-import { writtenTls } from "../resolve/tls.js";
+import { isLoopback, parseAddress, parseCertificateName, undiallable } from "../address.ts";
+import { quoted, type Problem, type YamlPath } from "../problem.ts";
+import type { Candidate } from "../resolve/resolve.ts";
+import { writtenTls } from "../resolve/tls.ts";
 
 export function addresses({ file, entries }: Candidate): (Problem | undefined)[] {
   const local = file.hosts === "local";

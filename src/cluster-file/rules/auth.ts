@@ -1,8 +1,8 @@
 /** Users and roles: valid grants, existing roles, and a password or certificate for every user. */
-import { parseGrant } from "../grant.js";
-import { quoted, type Problem } from "../problem.js";
-import { root } from "../resolve/auth.js";
-import type { Candidate } from "../resolve/resolve.js";
+import { parseGrant } from "../grant.ts";
+import { quoted, type Problem } from "../problem.ts";
+import { root } from "../resolve/auth.ts";
+import type { Candidate } from "../resolve/resolve.ts";
 
 type Written = NonNullable<Candidate["file"]["auth"]>;
 

@@ -1,10 +1,10 @@
 /** Values of `backup` are not quoted in problems: a misplaced one may be a secret. */
-import { faultOfTimes, timesForms } from "../backup-times.js";
-import { operatorPath } from "../file-context.js";
-import type { Problem, YamlPath } from "../problem.js";
-import { parseDuration } from "../quantities.js";
-import type { Candidate } from "../resolve/resolve.js";
-import { parseVault, vaultForms } from "../vault-url.js";
+import { faultOfTimes, timesForms } from "../backup-times.ts";
+import { operatorPath } from "../file-context.ts";
+import type { Problem, YamlPath } from "../problem.ts";
+import { parseDuration } from "../quantities.ts";
+import type { Candidate } from "../resolve/resolve.ts";
+import { parseVault, vaultForms } from "../vault-url.ts";
 
 /** A connection file has these parts too. */
 interface WithBackup extends Pick<Candidate, "context"> {

@@ -1,16 +1,16 @@
 /** The hosts, units, directories and users of `clients`. */
 import { isIPv6 } from "node:net";
-import { quoted, type Problem } from "../problem.js";
-import type { Candidate } from "../resolve/resolve.js";
+import { quoted, type Problem } from "../problem.ts";
+import type { Candidate } from "../resolve/resolve.ts";
 import { posix } from "node:path";
-import { clientKinds, isPlainDirectory } from "../clients/every-kind.js";
-import { isApiServer, listedKinds, type ListedClient, type ListedKind } from "../clients/listed-client.js";
-import { kubeadmPaths } from "../kubeadm.js";
-import { missingLines } from "../needed-user.js";
-import { partsOfDestination } from "../resolve/clients.js";
-import { systemFolders, type Spec } from "../spec.js";
-import { additionForClient } from "../user-addition.js";
-import { isSshWord, unfitForSsh } from "./hosts.js";
+import { clientKinds, isPlainDirectory } from "../clients/every-kind.ts";
+import { isApiServer, listedKinds, type ListedClient, type ListedKind } from "../clients/listed-client.ts";
+import { kubeadmPaths } from "../kubeadm.ts";
+import { missingLines } from "../needed-user.ts";
+import { partsOfDestination } from "../resolve/clients.ts";
+import { systemFolders, type Spec } from "../spec.ts";
+import { additionForClient } from "../user-addition.ts";
+import { isSshWord, unfitForSsh } from "./hosts.ts";
 
 const unfitHosts = {
   local: "a local cluster serves only this machine",

@@ -1,7 +1,7 @@
 /** Values that are passed on to flannel and Kubernetes. */
 import { isIPv4, isIPv6 } from "node:net";
-import { quoted, type Problem } from "../problem.js";
-import type { Candidate } from "../resolve/resolve.js";
+import { quoted, type Problem } from "../problem.ts";
+import type { Candidate } from "../resolve/resolve.ts";
 
 const range = { fits: isRange, what: "an address range", example: "172.30.0.0/16" };
 const prefix = {

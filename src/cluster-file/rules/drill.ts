@@ -1,7 +1,7 @@
 /** Scheduled drills. */
-import { faults } from "../drill.js";
-import type { Problem } from "../problem.js";
-import type { Candidate } from "../resolve/resolve.js";
+import { faults } from "../drill.ts";
+import type { Problem } from "../problem.ts";
+import type { Candidate } from "../resolve/resolve.ts";
 
 const problem = (field: string, message: string, expected: string, found = "none"): Problem => ({
   ...{ code: "E_SPEC", path: ["drill", field], message, expected, found },

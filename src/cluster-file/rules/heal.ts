@@ -1,15 +1,15 @@
 /** Healing: its limits, its spares, and the zones by which a spare is chosen. */
-import { healLimits } from "../heal.js";
-import type { Problem } from "../problem.js";
-import type { Candidate } from "../resolve/resolve.js";
-import { addresses } from "./addresses.js";
-import { hosts } from "./hosts.js";
-import { listenUrls } from "./listen.js";
-import { distinctMembers } from "./members.js";
-import { names } from "./names.js";
-import { paths } from "./paths.js";
-import { ports } from "./ports.js";
-import { references } from "./references.js";
+import { healLimits } from "../heal.ts";
+import type { Problem } from "../problem.ts";
+import type { Candidate } from "../resolve/resolve.ts";
+import { addresses } from "./addresses.ts";
+import { hosts } from "./hosts.ts";
+import { listenUrls } from "./listen.ts";
+import { distinctMembers } from "./members.ts";
+import { names } from "./names.ts";
+import { paths } from "./paths.ts";
+import { ports } from "./ports.ts";
+import { references } from "./references.ts";
 
 export const heal = (candidate: Candidate): Problem[] => [...healLimits(candidate.file.heal), ...spares(candidate)];
 

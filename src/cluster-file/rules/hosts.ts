@@ -1,8 +1,8 @@
 /** SSH options, and warnings about fields that a local cluster does not use. */
-import { quoted, type Problem, type YamlPath } from "../problem.js";
-import type { MemberEntry } from "../resolve/entries.js";
-import type { Candidate } from "../resolve/resolve.js";
-import { listedKinds } from "../clients/listed-client.js";
+import { quoted, type Problem, type YamlPath } from "../problem.ts";
+import type { MemberEntry } from "../resolve/entries.ts";
+import type { Candidate } from "../resolve/resolve.ts";
+import { listedKinds } from "../clients/listed-client.ts";
 
 export function hosts({ file, entries }: Candidate): Problem[] {
   const written: { ssh: MemberEntry["ssh"]; path: YamlPath }[] = [

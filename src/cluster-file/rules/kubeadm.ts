@@ -1,8 +1,8 @@
 /** Fields that a cluster of kubeadm cannot have, since quorate would not apply them. */
-import { byHand, joined } from "../../base/errors/advice.js";
-import { keptByKubeadm, kubeadmWays } from "../kubeadm.js";
-import type { Problem, YamlPath } from "../problem.js";
-import type { Candidate } from "../resolve/resolve.js";
+import { byHand, joined } from "../../base/errors/advice.ts";
+import { keptByKubeadm, kubeadmWays } from "../kubeadm.ts";
+import type { Problem, YamlPath } from "../problem.ts";
+import type { Candidate } from "../resolve/resolve.ts";
 
 export function kubeadm({ file }: Candidate): Problem[] {
   if (file.hosts !== "kubeadm") return [];

@@ -1,7 +1,7 @@
 /** Settings that etcd would refuse to start with, or that cause trouble later: times, quota, snapshots. */
-import { formatSize } from "../quantities.js";
-import type { Problem } from "../problem.js";
-import type { Candidate } from "../resolve/resolve.js";
+import { formatSize } from "../quantities.ts";
+import type { Problem } from "../problem.ts";
+import type { Candidate } from "../resolve/resolve.ts";
 
 /** In milliseconds: etcd's own limit (server/embed/config.go, Validate). */
 const longestElection = 50_000;

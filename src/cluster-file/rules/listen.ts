@@ -1,8 +1,8 @@
 /** URLs that etcd binds: IP addresses only, with the scheme that `tls` requires. */
-import { parseAddress } from "../address.js";
-import { quoted, type Problem, type YamlPath } from "../problem.js";
-import { splitUrl } from "../resolve/endpoint.js";
-import type { Candidate } from "../resolve/resolve.js";
+import { parseAddress } from "../address.ts";
+import { quoted, type Problem, type YamlPath } from "../problem.ts";
+import { splitUrl } from "../resolve/endpoint.ts";
+import type { Candidate } from "../resolve/resolve.ts";
 
 export function listenUrls(candidate: Candidate): Problem[] {
   const { spec, entries } = candidate;

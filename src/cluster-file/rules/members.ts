@@ -1,7 +1,7 @@
 /** The number of members, and no duplicates among them. */
-import type { Problem } from "../problem.js";
-import type { Candidate } from "../resolve/resolve.js";
-import { duplicates } from "./duplicates.js";
+import type { Problem } from "../problem.ts";
+import type { Candidate } from "../resolve/resolve.ts";
+import { duplicates } from "./duplicates.ts";
 
 export function memberCount({ spec, file, partial }: Candidate): Problem | undefined {
   const count = spec.members.length;

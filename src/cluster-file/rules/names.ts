@@ -1,6 +1,6 @@
 /** Names of the cluster, its members, the token and the service. */
-import { quoted, type Problem } from "../problem.js";
-import type { Candidate } from "../resolve/resolve.js";
+import { quoted, type Problem } from "../problem.ts";
+import type { Candidate } from "../resolve/resolve.ts";
 
 /** The CN of the CA is "NAME etcd CA" and may have 64 characters. */
 const longestCluster = 50;

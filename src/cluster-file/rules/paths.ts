@@ -1,8 +1,8 @@
 /** Paths on the members' machines: absolute, used by quorate alone, and none inside another. */
 import { posix } from "node:path";
-import { quoted, type Problem, type YamlPath } from "../problem.js";
-import type { Candidate } from "../resolve/resolve.js";
-import { systemFolders, tidy, type MemberSpec, type PathsSpec } from "../spec.js";
+import { quoted, type Problem, type YamlPath } from "../problem.ts";
+import type { Candidate } from "../resolve/resolve.ts";
+import { systemFolders, tidy, type MemberSpec, type PathsSpec } from "../spec.ts";
 
 type Key = Exclude<keyof PathsSpec, "dataEntries" | "noteDirectories" | "walDir" | "links" | "caCopy">;
 const keys: readonly Key[] = ["data", "wal", "certificates", "binaries", "unit", "state"];

@@ -1,9 +1,9 @@
 /** Ports: in range, unprivileged, and no two listeners of one machine on the same port. */
-import { isAnyAddress } from "../address.js";
-import type { Problem, YamlPath } from "../problem.js";
-import type { MemberSpec } from "../spec.js";
-import { splitUrl } from "../resolve/endpoint.js";
-import type { Candidate } from "../resolve/resolve.js";
+import { isAnyAddress } from "../address.ts";
+import type { Problem, YamlPath } from "../problem.ts";
+import type { MemberSpec } from "../spec.ts";
+import { splitUrl } from "../resolve/endpoint.ts";
+import type { Candidate } from "../resolve/resolve.ts";
 
 export function ports(candidate: Candidate): (Problem | undefined)[] {
   const { spec, file, entries } = candidate;

@@ -1,7 +1,7 @@
 /** age does not encrypt for post-quantum and classic recipients together. A repair must still load such a file. */
-import { classicAmongPostQuantum } from "../backup-spec.js";
-import type { Connection } from "../connection.js";
-import type { Problem } from "../problem.js";
+import { classicAmongPostQuantum } from "../backup-spec.ts";
+import type { Connection } from "../connection.ts";
+import type { Problem } from "../problem.ts";
 
 export function recipientWarnings({ backup }: Pick<Connection, "backup">): Problem[] {
   const classic = classicAmongPostQuantum(backup?.recipients ?? []);

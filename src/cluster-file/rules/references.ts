@@ -1,11 +1,11 @@
 /** Files on the operator's machine that the cluster file names. */
 import { join } from "node:path";
-import { adviceWord } from "../../base/errors/advice.js";
-import { personFile } from "../personal-records.js";
-import { quoted, type Problem, type YamlPath } from "../problem.js";
-import { isShared, writtenTls } from "../resolve/tls.js";
-import type { Candidate } from "../resolve/resolve.js";
-import { operatorPath } from "../file-context.js";
+import { adviceWord } from "../../base/errors/advice.ts";
+import { personFile } from "../personal-records.ts";
+import { quoted, type Problem, type YamlPath } from "../problem.ts";
+import { isShared, writtenTls } from "../resolve/tls.ts";
+import type { Candidate } from "../resolve/resolve.ts";
+import { operatorPath } from "../file-context.ts";
 
 interface Reference {
   readonly written: string | undefined;

@@ -1,7 +1,7 @@
 /** Where binaries come from. */
-import { quoted, type Problem } from "../problem.js";
-import type { Candidate } from "../resolve/resolve.js";
-import { duplicates } from "./duplicates.js";
+import { quoted, type Problem } from "../problem.ts";
+import type { Candidate } from "../resolve/resolve.ts";
+import { duplicates } from "./duplicates.ts";
 
 /** A connection file has these parts too. */
 interface WithRelease {

@@ -1,15 +1,15 @@
 /** etcd settings: supported by the version, not managed by quorate, not dangerous, and with a valid value. */
-import { newestKnownLine } from "../../base/versions/known-versions.js";
-import { isExactVersion } from "../../base/versions/versions.js";
-import { forbiddenFlag } from "../flags/forbidden.js";
-import { settingKind, settingValue, type SettingKind } from "../flags/kinds.js";
-import { linesWith } from "../flags/lines.js";
-import type { SettingProblem } from "../flags/setting-problem.js";
-import { settingsFor, type Translation } from "../flags/translate.js";
-import { durationForms, expectedDuration, expectedSize } from "../quantities.js";
-import { quoted, type Problem } from "../problem.js";
-import { settingText, type Candidate } from "../resolve/resolve.js";
-import { nearest } from "../text/nearest.js";
+import { newestKnownLine } from "../../base/versions/known-versions.ts";
+import { isExactVersion } from "../../base/versions/versions.ts";
+import { forbiddenFlag } from "../flags/forbidden.ts";
+import { settingKind, settingValue, type SettingKind } from "../flags/kinds.ts";
+import { linesWith } from "../flags/lines.ts";
+import type { SettingProblem } from "../flags/setting-problem.ts";
+import { settingsFor, type Translation } from "../flags/translate.ts";
+import { durationForms, expectedDuration, expectedSize } from "../quantities.ts";
+import { quoted, type Problem } from "../problem.ts";
+import { settingText, type Candidate } from "../resolve/resolve.ts";
+import { nearest } from "../text/nearest.ts";
 
 export function settings({ file, spec }: Candidate): Problem[] {
   const { version, settings: written = {} } = file.etcd ?? {};

@@ -1,9 +1,9 @@
 /** `paths.links` and `paths.ca-copy`: files of their own, outside of quorate's directories, with something to lead to. */
 import { posix } from "node:path";
-import { quoted, type Problem, type YamlPath } from "../problem.js";
-import type { Candidate } from "../resolve/resolve.js";
-import { linksIn } from "../shared-paths.js";
-import { systemFolders, type MemberSpec } from "../spec.js";
+import { quoted, type Problem, type YamlPath } from "../problem.ts";
+import type { Candidate } from "../resolve/resolve.ts";
+import { linksIn } from "../shared-paths.ts";
+import { systemFolders, type MemberSpec } from "../spec.ts";
 
 interface Field {
   /** Below `paths`. */

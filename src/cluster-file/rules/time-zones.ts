@@ -1,6 +1,6 @@
 /** Node accepts some abbreviations as time zones, and seldom for the place that is meant: BST is Bangladesh. */
-import type { Connection } from "../connection.js";
-import type { Problem } from "../problem.js";
+import type { Connection } from "../connection.ts";
+import type { Problem } from "../problem.ts";
 
 /** These have one meaning, and follow its daylight saving time. */
 const unambiguous = new Set(["UTC", "UCT", "GMT", "CET", "EET", "MET", "WET", "JST", "PRC", "ROC", "ROK"]);

@@ -1,9 +1,9 @@
 /** The `tls` part: valid lifetimes, and no missing certificate, key or CA. */
-import { count } from "../../base/errors/count.js";
-import { parseDuration } from "../quantities.js";
-import { quoted, type Problem } from "../problem.js";
-import { isShared, writtenTls } from "../resolve/tls.js";
-import type { Candidate } from "../resolve/resolve.js";
+import { count } from "../../base/errors/count.ts";
+import { parseDuration } from "../quantities.ts";
+import { quoted, type Problem } from "../problem.ts";
+import { isShared, writtenTls } from "../resolve/tls.ts";
+import type { Candidate } from "../resolve/resolve.ts";
 
 const day = 86_400_000;
 

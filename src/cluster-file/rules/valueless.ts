@@ -1,5 +1,5 @@
 /** A field without a value counts as absent. Where the operator chose the key, that is seldom what was meant. */
-import { pathText, type Problem, type YamlPath } from "../problem.js";
+import { pathText, type Problem, type YamlPath } from "../problem.ts";
 
 /** By the path of the mapping: what a key in it names. */
 const named: ReadonlyMap<string, string> = new Map([

@@ -1,10 +1,10 @@
 /** The version: exact, and not one that is known to be unsafe. */
-import { QuorateError } from "../../base/errors/errors.js";
-import { acceptableHazards, notAcceptable } from "../../base/versions/hazards.js";
-import { judgeVersion } from "../../base/versions/policy.js";
-import { isPrerelease, parseVersion } from "../../base/versions/versions.js";
-import { quoted, type Problem } from "../problem.js";
-import type { Candidate } from "../resolve/resolve.js";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { acceptableHazards, notAcceptable } from "../../base/versions/hazards.ts";
+import { judgeVersion } from "../../base/versions/policy.ts";
+import { isPrerelease, parseVersion } from "../../base/versions/versions.ts";
+import { quoted, type Problem } from "../problem.ts";
+import type { Candidate } from "../resolve/resolve.ts";
 
 /** Every name in `etcd.accept` must be a hazard that can be accepted. */
 export function acceptance({ spec }: Candidate): Problem[] {

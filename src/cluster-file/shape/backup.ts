@@ -1,7 +1,7 @@
 /** The shape of `backup` in the cluster file. */
 import * as z from "zod/mini";
-import { isZone } from "../time-zone.js";
-import { choice, listOf, one, optional, several, text } from "./fields.js";
+import { isZone } from "../time-zone.ts";
+import { choice, listOf, one, optional, several, text } from "./fields.ts";
 
 const perPeriod = (periods: string) =>
   text("count", `Keep the newest backup of each of the last N ${periods} that have one.`);

@@ -1,12 +1,12 @@
 /** Checks the shape of a cluster file. Problems are in quorate's words; for an unknown name, the nearest is suggested. */
 import type * as Zod from "zod/mini";
-import { forbiddenFlag } from "../flags/forbidden.js";
-import { everyFlag } from "../flags/lines.js";
-import { quoted, type Problem, type YamlPath } from "../problem.js";
-import { nearest } from "../text/nearest.js";
-import { oddSpaceAdvice } from "../text/spelling.js";
-import { clusterFileSchema, type ClusterFile } from "./schema.js";
-import { packageText } from "../../base/files/package-file.js";
+import { forbiddenFlag } from "../flags/forbidden.ts";
+import { everyFlag } from "../flags/lines.ts";
+import { quoted, type Problem, type YamlPath } from "../problem.ts";
+import { nearest } from "../text/nearest.ts";
+import { oddSpaceAdvice } from "../text/spelling.ts";
+import { clusterFileSchema, type ClusterFile } from "./schema.ts";
+import { packageText } from "../../base/files/package-file.ts";
 
 type Issue = Zod.core.$ZodIssue;
 

@@ -1,7 +1,7 @@
 /** The shape of `clients`. */
 import * as z from "zod/mini";
-import { listOf, optional, text } from "./fields.js";
-import { ssh } from "./parts.js";
+import { listOf, optional, text } from "./fields.ts";
+import { ssh } from "./parts.ts";
 
 const fieldsWith = (directory: string, user: string) => ({
   hosts: listOf("name", "Its hosts, as you would type them after `ssh`."),

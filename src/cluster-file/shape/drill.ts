@@ -1,6 +1,6 @@
 import * as z from "zod/mini";
-import { passingFaults } from "../drill.js";
-import { one, optional, several } from "./fields.js";
+import { passingFaults } from "../drill.ts";
+import { one, optional, several } from "./fields.ts";
 
 export const drillShape = z.strictObject({
   every: one("duration", "Time between two drills, at least 1m."),

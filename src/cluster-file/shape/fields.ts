@@ -3,7 +3,7 @@
  * one.
  */
 import * as z from "zod/mini";
-import { withoutTagPrefix } from "../../base/versions/versions.js";
+import { withoutTagPrefix } from "../../base/versions/versions.ts";
 import {
   durationPattern,
   expectedDuration,
@@ -11,8 +11,8 @@ import {
   parseDuration,
   parseSize,
   sizePattern,
-} from "../quantities.js";
-import { flagPattern, parseFlag } from "../text/spelling.js";
+} from "../quantities.ts";
+import { flagPattern, parseFlag } from "../text/spelling.ts";
 
 /** A required value. */
 export function one(form: keyof typeof forms, description: string) {

@@ -1,6 +1,6 @@
 /** Parts of the schema that are used more than once, or are long. */
 import * as z from "zod/mini";
-import { choice, listOf, one, optional, several, text } from "./fields.js";
+import { choice, listOf, one, optional, several, text } from "./fields.ts";
 
 export const releaseSources = ["given", "cache", "official", "distribution", "build"] as const;
 export const portWays = ["direct", "tunnel"] as const;

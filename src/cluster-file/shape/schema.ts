@@ -11,13 +11,13 @@ import {
   ssh,
   sshOfOne,
   tlsShape,
-} from "./parts.js";
-import { drillShape } from "./drill.js";
-import { backupShape } from "./backup.js";
-import { healDescription, healFields, healMode } from "../heal.js";
-import { maintenanceShape } from "../maintenance.js";
-import { listOf, one, optional, text } from "./fields.js";
-import { clientsShape } from "./clients.js";
+} from "./parts.ts";
+import { drillShape } from "./drill.ts";
+import { backupShape } from "./backup.ts";
+import { healDescription, healFields, healMode } from "../heal.ts";
+import { maintenanceShape } from "../maintenance.ts";
+import { listOf, one, optional, text } from "./fields.ts";
+import { clientsShape } from "./clients.ts";
 
 const member = {
   address: text(

@@ -1,12 +1,12 @@
 /** Writes users and roles into the text of a cluster file. Outside of `auth`, no character changes. */
 import { isDeepStrictEqual } from "node:util";
 import { isMap, isNode, isScalar, isSeq, type Document, type YAMLMap } from "yaml";
-import { parseYaml } from "../../base/files/yaml.js";
-import { QuorateErrors } from "../../base/errors/errors.js";
-import { withLineFeeds } from "../../base/files/user-text.js";
-import type { ReadOptions } from "../file-context.js";
-import { parseSpec } from "../load.js";
-import { withAddition, type UserAddition } from "../user-addition.js";
+import { parseYaml } from "../../base/files/yaml.ts";
+import { QuorateErrors } from "../../base/errors/errors.ts";
+import { withLineFeeds } from "../../base/files/user-text.ts";
+import type { ReadOptions } from "../file-context.ts";
+import { parseSpec } from "../load.ts";
+import { withAddition, type UserAddition } from "../user-addition.ts";
 
 /** @returns undefined when the file shares these values by anchors, or would not say exactly what was added */
 export function textWithUsers(

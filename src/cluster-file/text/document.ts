@@ -11,15 +11,15 @@ import {
   isSeq,
   type Node,
 } from "yaml";
-import { parseYaml } from "../../base/files/yaml.js";
-import { adviceWord } from "../../base/errors/advice.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import { encodingOf, withLineFeeds } from "../../base/files/user-text.js";
-import { quoted, type Problem, type YamlPath } from "../problem.js";
-import { demandText, largestFile, tooLarge } from "./named-file.js";
-import { at, keyText } from "./positions.js";
-import { aliasTargets, duplicateKeys } from "./references.js";
-import { oddSpaceAdvice } from "./spelling.js";
+import { parseYaml } from "../../base/files/yaml.ts";
+import { adviceWord } from "../../base/errors/advice.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { encodingOf, withLineFeeds } from "../../base/files/user-text.ts";
+import { quoted, type Problem, type YamlPath } from "../problem.ts";
+import { demandText, largestFile, tooLarge } from "./named-file.ts";
+import { at, keyText } from "./positions.ts";
+import { aliasTargets, duplicateKeys } from "./references.ts";
+import { oddSpaceAdvice } from "./spelling.ts";
 
 /** A wrong file can have thousands of problems, and nobody reads more than these. */
 export const mostProblems = 100;

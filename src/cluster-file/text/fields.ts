@@ -2,9 +2,9 @@
  * A cluster file as a flat table of the fields that describe the cluster, so that two files can be compared field by
  * field. Each entry of a list is a field of its own. No value is a secret, or differs rightly between machines.
  */
-import type { ReadOptions } from "../file-context.js";
-import { parseFile } from "../load.js";
-import type { Plain } from "./document.js";
+import type { ReadOptions } from "../file-context.ts";
+import { parseFile } from "../load.ts";
+import type { Plain } from "./document.ts";
 import {
   isMapping,
   matches,
@@ -13,7 +13,7 @@ import {
   isOwnLocation,
   withMembersByName,
   type Mapping,
-} from "./own-fields.js";
+} from "./own-fields.ts";
 
 /** Values by the name of the field, such as `etcd.version` or `tls.sans[etcd.example]`. */
 export type Fields = Readonly<Record<string, string>>;

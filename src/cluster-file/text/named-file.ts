@@ -1,8 +1,8 @@
 /** Reads the small text files that an operator names: cluster files, serve.yaml, environment.sh, cfssl's files. */
 import { resolve } from "node:path";
-import { QuorateError, type ErrorCode } from "../../base/errors/errors.js";
-import { FileTooLarge, mebibyte, readBounded } from "../../base/files/bounded-file.js";
-import { textIn } from "../../base/files/user-text.js";
+import { QuorateError, type ErrorCode } from "../../base/errors/errors.ts";
+import { FileTooLarge, mebibyte, readBounded } from "../../base/files/bounded-file.ts";
+import { textIn } from "../../base/files/user-text.ts";
 
 /** In bytes; these files have a few kilobytes. */
 export const largestFile: number = mebibyte;

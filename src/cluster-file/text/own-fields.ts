@@ -1,9 +1,9 @@
 /** The fields of a cluster file that belong to one machine: its paths, its SSH logins, and its sources of etcd. */
 import { isDeepStrictEqual } from "node:util";
 import { stringify } from "yaml";
-import { withLineFeeds } from "../../base/files/user-text.js";
-import { parseYaml } from "../../base/files/yaml.js";
-import type { Plain } from "./document.js";
+import { withLineFeeds } from "../../base/files/user-text.ts";
+import { parseYaml } from "../../base/files/yaml.ts";
+import type { Plain } from "./document.ts";
 
 export type Mapping = Record<string, Plain>;
 

@@ -1,6 +1,6 @@
 /** Finds the line and column of a field in the cluster file. */
 import { isAlias, isMap, isScalar, isSeq, type Document, type LineCounter, type Node, type Pair } from "yaml";
-import type { YamlPath } from "../problem.js";
+import type { YamlPath } from "../problem.ts";
 
 export interface Position {
   /** 1-based. */

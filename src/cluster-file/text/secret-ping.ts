@@ -1,8 +1,8 @@
 /** The URL of `backup.ping` is a secret. Journals and backups keep the cluster file's text, but not this value. */
 import { isAlias, isMap, isScalar } from "yaml";
-import { parseYaml } from "../../base/files/yaml.js";
-import type { YamlPath } from "../problem.js";
-import { hasReference } from "./document.js";
+import { parseYaml } from "../../base/files/yaml.ts";
+import type { YamlPath } from "../problem.ts";
+import { hasReference } from "./document.ts";
 
 export const pingPath: YamlPath = ["backup", "ping"];
 

@@ -1,8 +1,8 @@
 /** Compares and exchanges the top-level sections of two texts of a cluster file. Comments and layout do not count. */
 import { isDeepStrictEqual } from "node:util";
 import { isMap, visit, type Document } from "yaml";
-import { parseYaml } from "../../base/files/yaml.js";
-import { withLineFeeds } from "../../base/files/user-text.js";
+import { parseYaml } from "../../base/files/yaml.ts";
+import { withLineFeeds } from "../../base/files/user-text.ts";
 
 const parsed = (text: string): Document => parseYaml(withLineFeeds(text), { schema: "failsafe" });
 

@@ -4,19 +4,19 @@
  */
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { asEtcdError, type Member } from "../../adapters/etcd/cluster.js";
-import type { BoltFile } from "../../adapters/etcd/database/bolt-file.js";
-import { changesIn, storeState } from "../../adapters/etcd/database/mvcc.js";
-import { CompactedError, type Event, type WatchBatch } from "../../adapters/etcd/keys/api.js";
-import { Event_EventType } from "../../adapters/etcd/proto/kv.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import { inWorkFolder } from "../../base/files/work-folder.js";
-import { stopIfAborted } from "../backup/failure.js";
-import { demandScratchRoom } from "../backup/scratch-room.js";
-import { readInPlace } from "../backup/unpack/read-in-place.js";
-import { watchedSnapshot } from "../backup/watched-snapshot.js";
-import { follow, type Writer } from "./follow.js";
-import type { Position } from "./position.js";
+import { asEtcdError, type Member } from "../../adapters/etcd/cluster.ts";
+import type { BoltFile } from "../../adapters/etcd/database/bolt-file.ts";
+import { changesIn, storeState } from "../../adapters/etcd/database/mvcc.ts";
+import { CompactedError, type Event, type WatchBatch } from "../../adapters/etcd/keys/api.ts";
+import { Event_EventType } from "../../adapters/etcd/proto/kv.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { inWorkFolder } from "../../base/files/work-folder.ts";
+import { stopIfAborted } from "../backup/failure.ts";
+import { demandScratchRoom } from "../backup/scratch-room.ts";
+import { readInPlace } from "../backup/unpack/read-in-place.ts";
+import { watchedSnapshot } from "../backup/watched-snapshot.ts";
+import { follow, type Writer } from "./follow.ts";
+import type { Position } from "./position.ts";
 
 /** Revisions. The time for which a watch holds up writes grows with the square of its backlog. */
 export const farBehind = 100_000n;

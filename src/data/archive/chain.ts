@@ -1,8 +1,8 @@
 /** The revisions that follow one backup, by the names of its segments. */
-import type { Backup } from "../backup/backup.js";
-import { problemIn, type VaultProblem } from "../backup/failure.js";
-import { readListing, type Listing } from "./listing.js";
-import { Segments } from "./segments.js";
+import type { Backup } from "../backup/backup.ts";
+import { problemIn, type VaultProblem } from "../backup/failure.ts";
+import { readListing, type Listing } from "./listing.ts";
+import { Segments } from "./segments.ts";
 
 export interface Chain {
   readonly backup: Backup;

@@ -1,15 +1,15 @@
 /** Reads the segments of a chain in order, and fetches the next ones meanwhile. */
-import { asFailure } from "../backup/failure.js";
-import type { Store } from "../backup/store.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import { awaitedLater } from "../../base/files/write-stream.js";
-import { concurrencyOf } from "../../adapters/vault/in-bulk.js";
-import type { Chain } from "./chain.js";
-import type { Segment } from "./listing.js";
-import { decodePiece, type Piece } from "./pieces.js";
-import { contentAt, fromAnySegment, isSameSegment, readHeader, readPieces, trusting } from "./read-segment.js";
-import { contains, type Span } from "./segment-name.js";
-import type { Content } from "./transactions.js";
+import { asFailure } from "../backup/failure.ts";
+import type { Store } from "../backup/store.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { awaitedLater } from "../../base/files/write-stream.ts";
+import { concurrencyOf } from "../../adapters/vault/in-bulk.ts";
+import type { Chain } from "./chain.ts";
+import type { Segment } from "./listing.ts";
+import { decodePiece, type Piece } from "./pieces.ts";
+import { contentAt, fromAnySegment, isSameSegment, readHeader, readPieces, trusting } from "./read-segment.ts";
+import { contains, type Span } from "./segment-name.ts";
+import type { Content } from "./transactions.ts";
 
 const mostBytesAhead = 4 << 20;
 

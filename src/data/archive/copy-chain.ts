@@ -1,16 +1,16 @@
 /** Copies the revisions of a backup's archive that a vault lacks. Each vault merges by itself, so names do not tell. */
 import pMap from "p-map";
-import { concurrencyOf } from "../../adapters/vault/in-bulk.js";
-import type { Vault } from "../../adapters/vault/vault.js";
-import type { QuorateError } from "../../base/errors/errors.js";
-import type { Backup } from "../backup/backup.js";
-import { copyDocument, copyPart } from "../backup/copy-objects.js";
-import { asFailure } from "../backup/failure.js";
-import type { Transfer } from "../backup/fetch.js";
-import type { Store } from "../backup/store.js";
-import { readChain } from "./chain.js";
-import { readListing, type Listing, type Segment } from "./listing.js";
-import { readHeader, trusting } from "./read-segment.js";
+import { concurrencyOf } from "../../adapters/vault/in-bulk.ts";
+import type { Vault } from "../../adapters/vault/vault.ts";
+import type { QuorateError } from "../../base/errors/errors.ts";
+import type { Backup } from "../backup/backup.ts";
+import { copyDocument, copyPart } from "../backup/copy-objects.ts";
+import { asFailure } from "../backup/failure.ts";
+import type { Transfer } from "../backup/fetch.ts";
+import type { Store } from "../backup/store.ts";
+import { readChain } from "./chain.ts";
+import { readListing, type Listing, type Segment } from "./listing.ts";
+import { readHeader, trusting } from "./read-segment.ts";
 
 export interface ChainCopied {
   segments: number;

@@ -1,5 +1,5 @@
-import type { Backup } from "../backup/backup.js";
-import type { ErrorCode } from "../../base/errors/errors.js";
+import type { Backup } from "../backup/backup.ts";
+import type { ErrorCode } from "../../base/errors/errors.ts";
 
 /** What a writer reports, as plain JSON. Revisions are decimal. */
 export type ArchiveEvent =

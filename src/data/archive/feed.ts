@@ -1,10 +1,10 @@
 /** The transactions after a position, from one member, each once and without a gap. */
 import type { KeyObject } from "node:crypto";
-import { asEtcdError } from "../../adapters/etcd/cluster.js";
-import { CompactedError, type KeyClient } from "../../adapters/etcd/keys/api.js";
-import { isTooLarge } from "../../adapters/etcd/keys/error-names.js";
-import { HistoryLost, type Position } from "./position.js";
-import { fingerprintOf, transactionsIn, type Transaction } from "./transactions.js";
+import { asEtcdError } from "../../adapters/etcd/cluster.ts";
+import { CompactedError, type KeyClient } from "../../adapters/etcd/keys/api.ts";
+import { isTooLarge } from "../../adapters/etcd/keys/error-names.ts";
+import { HistoryLost, type Position } from "./position.ts";
+import { fingerprintOf, transactionsIn, type Transaction } from "./transactions.ts";
 
 /**
  * The watch begins at the stored revision itself, to compare it. That also avoids the versions of etcd that leave out

@@ -1,18 +1,18 @@
 /** Follows one member, and stores a segment in each interval. While a vault is slow, the watch waits in etcd. */
-import type { Store } from "../backup/store.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import type { Member } from "../../adapters/etcd/cluster.js";
-import type { KeyClient } from "../../adapters/etcd/keys/api.js";
-import { awaitedLater } from "../../base/files/write-stream.js";
-import type { Clock } from "../../base/time/clock.js";
-import { within } from "../../base/time/within.js";
-import type { ArchiveEvent } from "./events.js";
-import { feed } from "./feed.js";
-import type { Lag } from "./lag.js";
-import { OpenSegment } from "./open-segment.js";
-import { HistoryLost, type Position } from "./position.js";
-import { fingerprintOf } from "./transactions.js";
-import { writeSegment } from "./write-segment.js";
+import type { Store } from "../backup/store.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import type { Member } from "../../adapters/etcd/cluster.ts";
+import type { KeyClient } from "../../adapters/etcd/keys/api.ts";
+import { awaitedLater } from "../../base/files/write-stream.ts";
+import type { Clock } from "../../base/time/clock.ts";
+import { within } from "../../base/time/within.ts";
+import type { ArchiveEvent } from "./events.ts";
+import { feed } from "./feed.ts";
+import type { Lag } from "./lag.ts";
+import { OpenSegment } from "./open-segment.ts";
+import { HistoryLost, type Position } from "./position.ts";
+import { fingerprintOf } from "./transactions.ts";
+import { writeSegment } from "./write-segment.ts";
 
 export interface Writer {
   readonly store: Store;

@@ -1,18 +1,18 @@
 /** The changes of one key, through the backups of a cluster and the segments after each. */
-import { Event_EventType } from "../../adapters/etcd/proto/kv.js";
-import { isUsable, type Backup, type Catalogue } from "../backup/backup.js";
-import { readCatalogue } from "../backup/catalogue.js";
-import { chooseBackup } from "../backup/choose.js";
-import { errorOf, stopIfAborted } from "../backup/failure.js";
-import type { Transfer } from "../backup/fetch.js";
-import { withRevisionsOf } from "../backup/histories.js";
-import { ownAndOthers } from "../backup/owner.js";
-import type { Store } from "../backup/store.js";
-import { withBackupDatabase } from "../keys/backup-database.js";
-import type { HistoryEntry } from "../keys/history-entry.js";
-import { storedHistory } from "../keys/key-history.js";
-import { readChain, type Chain } from "./chain.js";
-import { contentsIn } from "./contents.js";
+import { Event_EventType } from "../../adapters/etcd/proto/kv.ts";
+import { isUsable, type Backup, type Catalogue } from "../backup/backup.ts";
+import { readCatalogue } from "../backup/catalogue.ts";
+import { chooseBackup } from "../backup/choose.ts";
+import { errorOf, stopIfAborted } from "../backup/failure.ts";
+import type { Transfer } from "../backup/fetch.ts";
+import { withRevisionsOf } from "../backup/histories.ts";
+import { ownAndOthers } from "../backup/owner.ts";
+import type { Store } from "../backup/store.ts";
+import { withBackupDatabase } from "../keys/backup-database.ts";
+import type { HistoryEntry } from "../keys/history-entry.ts";
+import { storedHistory } from "../keys/key-history.ts";
+import { readChain, type Chain } from "./chain.ts";
+import { contentsIn } from "./contents.ts";
 
 export interface ArchiveReading extends Transfer {
   /** Gets the names of backups that are not read and may have further changes, the oldest first. */

@@ -1,4 +1,4 @@
-import type { Position } from "./position.js";
+import type { Position } from "./position.ts";
 
 /** More samples than this make the lag coarser, never smaller. */
 const mostSamples = 1000;

@@ -1,11 +1,11 @@
 /** The last state of a cluster that its backups and its archive still give. */
-import { QuorateError } from "../../base/errors/errors.js";
-import { isUsable, type Backup, type Catalogue } from "../backup/backup.js";
-import { asFailure } from "../backup/failure.js";
-import { ownAndEarlier } from "../backup/owner.js";
-import type { Store } from "../backup/store.js";
-import { readChain, type Chain } from "./chain.js";
-import { furthest } from "./moment.js";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { isUsable, type Backup, type Catalogue } from "../backup/backup.ts";
+import { asFailure } from "../backup/failure.ts";
+import { ownAndEarlier } from "../backup/owner.ts";
+import type { Store } from "../backup/store.ts";
+import { readChain, type Chain } from "./chain.ts";
+import { furthest } from "./moment.ts";
 
 export interface LaterData {
   /** Those that may lead beyond the tested backup, the furthest first. */

@@ -1,9 +1,9 @@
 /** The segments that one vault lists for one backup. A name is only a claim until the segment is read. */
-import { pagesOf } from "../../adapters/vault/in-bulk.js";
-import type { Vault } from "../../adapters/vault/vault.js";
-import { NameTable } from "./name-table.js";
-import { chainFolder, headerEnding, isMergedEnding, parseName, stemOf } from "./segment-name.js";
-import type { ObjectName, Span } from "./segment-name.js";
+import { pagesOf } from "../../adapters/vault/in-bulk.ts";
+import type { Vault } from "../../adapters/vault/vault.ts";
+import { NameTable } from "./name-table.ts";
+import { chainFolder, headerEnding, isMergedEnding, parseName, stemOf } from "./segment-name.ts";
+import type { ObjectName, Span } from "./segment-name.ts";
 
 export interface Segment extends Span {
   readonly vault: Vault;

@@ -1,6 +1,6 @@
 /** Which segments of one vault are merged, and which objects a merged segment replaces. Pure. */
-import type { Listing, Segment } from "./listing.js";
-import type { Span } from "./segment-name.js";
+import type { Listing, Segment } from "./listing.ts";
+import type { Span } from "./segment-name.ts";
 
 /** A segment of this size is worth its two requests. */
 const fullBytes = 1 << 20;

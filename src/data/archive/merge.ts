@@ -4,16 +4,16 @@
  * other. So a merge needs no lock: it can end at any point, and can run beside writers, readers and other merges.
  */
 import { createPublicKey } from "node:crypto";
-import type { Backup } from "../backup/backup.js";
-import { asFailure } from "../backup/failure.js";
-import type { Store } from "../backup/store.js";
-import { removeInBatches } from "../../adapters/vault/in-bulk.js";
-import type { Vault } from "../../adapters/vault/vault.js";
-import type { MergeRow } from "./events.js";
-import { readListing, type Listing, type Segment } from "./listing.js";
-import { groupsIn, outermostIn, replaces } from "./merge-groups.js";
-import { isSameSegment, trusting } from "./read-segment.js";
-import { readOwn, writeMerged, type MergeOptions } from "./write-merged.js";
+import type { Backup } from "../backup/backup.ts";
+import { asFailure } from "../backup/failure.ts";
+import type { Store } from "../backup/store.ts";
+import { removeInBatches } from "../../adapters/vault/in-bulk.ts";
+import type { Vault } from "../../adapters/vault/vault.ts";
+import type { MergeRow } from "./events.ts";
+import { readListing, type Listing, type Segment } from "./listing.ts";
+import { groupsIn, outermostIn, replaces } from "./merge-groups.ts";
+import { isSameSegment, trusting } from "./read-segment.ts";
+import { readOwn, writeMerged, type MergeOptions } from "./write-merged.ts";
 
 export interface ChainMergeOptions extends MergeOptions {
   /** See `groupsIn`. */

@@ -1,9 +1,9 @@
 /** Runs the merges of a writer beside it, one at a time, so that no change waits for them. */
-import type { Backup } from "../backup/backup.js";
-import { asFailure } from "../backup/failure.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import type { Writer } from "./follow.js";
-import { mergeChain, type ChainMergeOptions } from "./merge.js";
+import type { Backup } from "../backup/backup.ts";
+import { asFailure } from "../backup/failure.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import type { Writer } from "./follow.ts";
+import { mergeChain, type ChainMergeOptions } from "./merge.ts";
 
 export class Merger {
   readonly #writer: Pick<Writer, "store" | "warn">;

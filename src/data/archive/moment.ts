@@ -1,15 +1,15 @@
 /** Finds the backup and the revision for what the operator asks for. It never takes another moment instead. */
-import { isUsable, type Backup, type Catalogue } from "../backup/backup.js";
-import { readCatalogue } from "../backup/catalogue.js";
-import { chooseBackup } from "../backup/choose.js";
-import { errorOf } from "../backup/failure.js";
-import { ownAndEarlier } from "../backup/owner.js";
-import type { Store } from "../backup/store.js";
-import { adviceWord, byHand, quorate } from "../../base/errors/advice.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import { chainOf, firstChain, readChain, type Chain } from "./chain.js";
-import { endTime } from "./read-segment.js";
-import { revisionAt } from "./revision-at.js";
+import { isUsable, type Backup, type Catalogue } from "../backup/backup.ts";
+import { readCatalogue } from "../backup/catalogue.ts";
+import { chooseBackup } from "../backup/choose.ts";
+import { errorOf } from "../backup/failure.ts";
+import { ownAndEarlier } from "../backup/owner.ts";
+import type { Store } from "../backup/store.ts";
+import { adviceWord, byHand, quorate } from "../../base/errors/advice.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { chainOf, firstChain, readChain, type Chain } from "./chain.ts";
+import { endTime } from "./read-segment.ts";
+import { revisionAt } from "./revision-at.ts";
 
 export interface Moment {
   /** A backup's name, number or label, "latest" or "proven". By default the latest, or any that leads to the revision. */

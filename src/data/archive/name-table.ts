@@ -1,5 +1,5 @@
 /** Names and sizes of objects in 32 bytes each. As strings and objects, the million of a month would take 500 MB. */
-import { endings, type ObjectName } from "./segment-name.js";
+import { endings, type ObjectName } from "./segment-name.ts";
 
 const rowBytes = 32;
 const offset = { first: 0, last: 8, epoch: 16, id: 20, ending: 24, size: 28 };

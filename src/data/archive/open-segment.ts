@@ -1,7 +1,7 @@
 /** Collects the transactions of the next segment, and the TTLs of their leases, which a watch does not report. */
-import { ifEtcdFails } from "../../adapters/etcd/cluster.js";
-import type { Lease } from "../../adapters/etcd/keys/api.js";
-import type { Content, Transaction } from "./transactions.js";
+import { ifEtcdFails } from "../../adapters/etcd/cluster.ts";
+import type { Lease } from "../../adapters/etcd/keys/api.ts";
+import type { Content, Transaction } from "./transactions.ts";
 
 /** A segment ends after the transaction that reaches one of these limits, so no transaction is split. */
 const [mostBytes, mostEvents] = [8 << 20, 20_000];

@@ -3,12 +3,12 @@
  * `NAME SIZE PLAIN_SIZE`. Their bytes are not changed, so a merge needs no identity, and every time is kept.
  */
 import { gunzipSync } from "node:zlib";
-import { decrypted } from "../backup/age-payload.js";
-import type { Store } from "../backup/store.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import { wholeOf } from "../../adapters/vault/whole.js";
-import { parseName, type Span } from "./segment-name.js";
-import { decodeContent, type Content } from "./transactions.js";
+import { decrypted } from "../backup/age-payload.ts";
+import type { Store } from "../backup/store.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { wholeOf } from "../../adapters/vault/whole.ts";
+import { parseName, type Span } from "./segment-name.ts";
+import { decodeContent, type Content } from "./transactions.ts";
 
 export interface Piece extends Span {
   /** Of the object that it was, without the folder. */

@@ -1,13 +1,13 @@
 /** Where a writer continues. It keeps no state of its own, so any machine can take its place. */
-import { isUsable, type Backup } from "../backup/backup.js";
-import { asFailure } from "../backup/failure.js";
-import { countAt, fingerprintAt } from "../backup/fingerprint.js";
-import { checkPart } from "../backup/parts.js";
-import type { Store } from "../backup/store.js";
-import type { Member } from "../../adapters/etcd/cluster.js";
-import type { Chain } from "./chain.js";
-import type { Segment } from "./listing.js";
-import { isSameSegment, readHeader } from "./read-segment.js";
+import { isUsable, type Backup } from "../backup/backup.ts";
+import { asFailure } from "../backup/failure.ts";
+import { countAt, fingerprintAt } from "../backup/fingerprint.ts";
+import { checkPart } from "../backup/parts.ts";
+import type { Store } from "../backup/store.ts";
+import type { Member } from "../../adapters/etcd/cluster.ts";
+import type { Chain } from "./chain.ts";
+import type { Segment } from "./listing.ts";
+import { isSameSegment, readHeader } from "./read-segment.ts";
 
 export interface Position {
   readonly backup: Backup;

@@ -2,19 +2,19 @@
 import type { KeyObject } from "node:crypto";
 import { basename } from "node:path";
 import * as z from "zod/mini";
-import { asFailure } from "../backup/failure.js";
-import { partShape } from "../backup/manifest.js";
-import { storedBytes } from "../backup/parts.js";
-import { readSigned } from "../backup/signed.js";
-import type { Store } from "../backup/store.js";
-import { adviceWord } from "../../base/errors/advice.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import { wholeOf } from "../../adapters/vault/whole.js";
-import type { Chain } from "./chain.js";
-import type { Segment } from "./listing.js";
-import { decodePiece, pieceOf, splitPieces, type Piece } from "./pieces.js";
-import { contains } from "./segment-name.js";
-import type { Content } from "./transactions.js";
+import { asFailure } from "../backup/failure.ts";
+import { partShape } from "../backup/manifest.ts";
+import { storedBytes } from "../backup/parts.ts";
+import { readSigned } from "../backup/signed.ts";
+import type { Store } from "../backup/store.ts";
+import { adviceWord } from "../../base/errors/advice.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { wholeOf } from "../../adapters/vault/whole.ts";
+import type { Chain } from "./chain.ts";
+import type { Segment } from "./listing.ts";
+import { decodePiece, pieceOf, splitPieces, type Piece } from "./pieces.ts";
+import { contains } from "./segment-name.ts";
+import type { Content } from "./transactions.ts";
 
 /** The signature also covers the name, with the backup and the revisions. Time and fingerprint are of the last one. */
 export const headerShape = z.object({ seenAt: z.iso.datetime(), fingerprint: z.string(), part: partShape });

@@ -1,9 +1,9 @@
 /** What retention needs of the archive, in memory that does not grow with the objects of all chains. */
-import { archiveFolder, byBackup } from "../backup/names.js";
-import { pagesOf, removeInBatches } from "../../adapters/vault/in-bulk.js";
-import type { Vault, VaultObject } from "../../adapters/vault/vault.js";
-import { readListing } from "./listing.js";
-import { chainFolder } from "./segment-name.js";
+import { archiveFolder, byBackup } from "../backup/names.ts";
+import { pagesOf, removeInBatches } from "../../adapters/vault/in-bulk.ts";
+import type { Vault, VaultObject } from "../../adapters/vault/vault.ts";
+import { readListing } from "./listing.ts";
+import { chainFolder } from "./segment-name.ts";
 
 export interface ChainSize {
   bytes: number;

@@ -2,21 +2,21 @@
  * Applies transactions to the keys of a snapshot. No etcd runs meanwhile, so no lease can expire and use up a revision,
  * and neither the quota nor the limits of a request apply.
  */
-import { QuorateError } from "../../base/errors/errors.js";
-import type { BoltFile } from "../../adapters/etcd/database/bolt-file.js";
-import type { Pair } from "../../adapters/etcd/database/bolt-writer.js";
-import { placeOf, scannedPlace, type Place } from "../../adapters/etcd/database/key-index.js";
-import { scanChanges, type ScannedChange } from "../../adapters/etcd/database/scan-changes.js";
-import { leaseEntry, leasesIn } from "../../adapters/etcd/database/leases.js";
-import { changesIn, revisionKey, storeState } from "../../adapters/etcd/database/mvcc.js";
-import { elementBytes } from "../../adapters/etcd/database/pages.js";
-import { compactedMeta, sortedByKey, writeSnapshot } from "../../adapters/etcd/database/snapshot-writer.js";
-import { Event_EventType, KeyValue } from "../../adapters/etcd/proto/kv.js";
-import { endedLeaseTtl } from "../keys/key-set.js";
-import { keyText } from "../keys/key-text.js";
-import { PlaceIndex } from "../keys/place-index.js";
-import type { Spool } from "../keys/spool.js";
-import type { Transaction } from "./transactions.js";
+import { QuorateError } from "../../base/errors/errors.ts";
+import type { BoltFile } from "../../adapters/etcd/database/bolt-file.ts";
+import type { Pair } from "../../adapters/etcd/database/bolt-writer.ts";
+import { placeOf, scannedPlace, type Place } from "../../adapters/etcd/database/key-index.ts";
+import { scanChanges, type ScannedChange } from "../../adapters/etcd/database/scan-changes.ts";
+import { leaseEntry, leasesIn } from "../../adapters/etcd/database/leases.ts";
+import { changesIn, revisionKey, storeState } from "../../adapters/etcd/database/mvcc.ts";
+import { elementBytes } from "../../adapters/etcd/database/pages.ts";
+import { compactedMeta, sortedByKey, writeSnapshot } from "../../adapters/etcd/database/snapshot-writer.ts";
+import { Event_EventType, KeyValue } from "../../adapters/etcd/proto/kv.ts";
+import { endedLeaseTtl } from "../keys/key-set.ts";
+import { keyText } from "../keys/key-text.ts";
+import { PlaceIndex } from "../keys/place-index.ts";
+import type { Spool } from "../keys/spool.ts";
+import type { Transaction } from "./transactions.ts";
 
 interface Change {
   readonly place: Place;

@@ -1,18 +1,18 @@
 /** A backup with the segments after it, up to one moment. */
-import { stopIfAborted } from "../backup/failure.js";
-import type { Transfer } from "../backup/fetch.js";
-import { isOfOtherCluster } from "../backup/owner.js";
-import type { Store } from "../backup/store.js";
-import { withBackupDatabase } from "../keys/backup-database.js";
-import { indexedKeys } from "../keys/indexed-keys.js";
-import type { KeySet } from "../keys/key-set.js";
-import { Spool } from "../keys/spool.js";
-import { storedKeys } from "../keys/stored-keys.js";
-import { milliseconds } from "../../base/time/monotonic.js";
-import { contentsIn } from "./contents.js";
-import type { Reached } from "./events.js";
-import { findMoment, type Found, type Moment } from "./moment.js";
-import { Replay } from "./replay.js";
+import { stopIfAborted } from "../backup/failure.ts";
+import type { Transfer } from "../backup/fetch.ts";
+import { isOfOtherCluster } from "../backup/owner.ts";
+import type { Store } from "../backup/store.ts";
+import { withBackupDatabase } from "../keys/backup-database.ts";
+import { indexedKeys } from "../keys/indexed-keys.ts";
+import type { KeySet } from "../keys/key-set.ts";
+import { Spool } from "../keys/spool.ts";
+import { storedKeys } from "../keys/stored-keys.ts";
+import { milliseconds } from "../../base/time/monotonic.ts";
+import { contentsIn } from "./contents.ts";
+import type { Reached } from "./events.ts";
+import { findMoment, type Found, type Moment } from "./moment.ts";
+import { Replay } from "./replay.ts";
 
 const progressEveryMs = 100;
 

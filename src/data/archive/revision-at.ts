@@ -1,9 +1,9 @@
-import type { Store } from "../backup/store.js";
-import type { Chain } from "./chain.js";
-import type { Segment } from "./listing.js";
-import type { Found } from "./moment.js";
-import type { Piece } from "./pieces.js";
-import { contentAt, fromAnySegment, isSameSegment, readHeader, readPieces } from "./read-segment.js";
+import type { Store } from "../backup/store.ts";
+import type { Chain } from "./chain.ts";
+import type { Segment } from "./listing.ts";
+import type { Found } from "./moment.ts";
+import type { Piece } from "./pieces.ts";
+import { contentAt, fromAnySegment, isSameSegment, readHeader, readPieces } from "./read-segment.ts";
 
 /** Of two writers that have a revision, the earlier one has received it first. A merged segment has what both stored. */
 const earliestFirst = (one: Segment, other: Segment): number =>

@@ -1,9 +1,9 @@
-import type { Backup } from "../backup/backup.js";
-import type { BackupRow } from "../backup/rows.js";
-import type { Store } from "../backup/store.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import { readChain } from "./chain.js";
-import { endTime } from "./read-segment.js";
+import type { Backup } from "../backup/backup.ts";
+import type { BackupRow } from "../backup/rows.ts";
+import type { Store } from "../backup/store.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { readChain } from "./chain.ts";
+import { endTime } from "./read-segment.ts";
 
 /** A long chain that is not merged yet takes minutes to list, which must not hold back the report about backups. */
 const listingMs = 15_000;

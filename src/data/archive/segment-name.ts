@@ -1,5 +1,5 @@
 /** The names of a segment's two objects: `eEPOCH-FIRST-LAST-ID` and an ending. */
-import { archiveFolder } from "../backup/names.js";
+import { archiveFolder } from "../backup/names.ts";
 
 /** Each header comes right before the endings that its content can have. */
 export const endings = [

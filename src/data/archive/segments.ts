@@ -1,7 +1,7 @@
 /** The segments of one backup in all of its vaults. They overlap where two writers ran, and during a merge. */
-import { asFailure } from "../backup/failure.js";
-import { readListing, type Listing, type Segment } from "./listing.js";
-import type { Span } from "./segment-name.js";
+import { asFailure } from "../backup/failure.ts";
+import { readListing, type Listing, type Segment } from "./listing.ts";
+import type { Span } from "./segment-name.ts";
 
 export class Segments {
   #listings: readonly Listing[];

@@ -1,14 +1,14 @@
 import { dirname } from "node:path";
-import type { Transfer } from "../backup/fetch.js";
-import type { Manifest } from "../backup/manifest.js";
-import { demandScratchRoom } from "../backup/scratch-room.js";
-import type { Store } from "../backup/store.js";
-import { withBoltFile } from "../../adapters/etcd/database/bolt-file.js";
-import { hashKvOf } from "../../adapters/etcd/database/hash-kv.js";
-import { storeState } from "../../adapters/etcd/database/mvcc.js";
-import { findMoment, type Found, type Moment } from "./moment.js";
-import type { Reached } from "./events.js";
-import { replayTo, type Replaying } from "./replayed.js";
+import type { Transfer } from "../backup/fetch.ts";
+import type { Manifest } from "../backup/manifest.ts";
+import { demandScratchRoom } from "../backup/scratch-room.ts";
+import type { Store } from "../backup/store.ts";
+import { withBoltFile } from "../../adapters/etcd/database/bolt-file.ts";
+import { hashKvOf } from "../../adapters/etcd/database/hash-kv.ts";
+import { storeState } from "../../adapters/etcd/database/mvcc.ts";
+import { findMoment, type Found, type Moment } from "./moment.ts";
+import type { Reached } from "./events.ts";
+import { replayTo, type Replaying } from "./replayed.ts";
 
 export interface Replayed extends Reached {
   /** The backup's manifest with the revisions, the hash and the key count of the new file, for its proof. */

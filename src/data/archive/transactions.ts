@@ -4,7 +4,7 @@
  */
 import { createHmac, type KeyObject } from "node:crypto";
 import { BinaryReader, BinaryWriter } from "@bufbuild/protobuf/wire";
-import { Event } from "../../adapters/etcd/proto/kv.js";
+import { Event } from "../../adapters/etcd/proto/kv.ts";
 
 /** All changes of one revision. */
 export interface Transaction {

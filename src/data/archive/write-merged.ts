@@ -1,16 +1,16 @@
 /** Stores several segments of one vault as one. It removes nothing. */
 import pMap from "p-map";
-import { asFailure, stopIfAborted } from "../backup/failure.js";
-import { readClaimed, writeSigned } from "../backup/signed.js";
-import type { Store } from "../backup/store.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import { sha256Of } from "../../base/files/digest.js";
-import { concurrencyOf } from "../../adapters/vault/in-bulk.js";
-import type { Listing, Segment } from "./listing.js";
-import { replaces } from "./merge-groups.js";
-import { joinPieces, type Piece } from "./pieces.js";
-import { headerShape, readPieces, type Header } from "./read-segment.js";
-import { chainFolder, stemOf } from "./segment-name.js";
+import { asFailure, stopIfAborted } from "../backup/failure.ts";
+import { readClaimed, writeSigned } from "../backup/signed.ts";
+import type { Store } from "../backup/store.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { sha256Of } from "../../base/files/digest.ts";
+import { concurrencyOf } from "../../adapters/vault/in-bulk.ts";
+import type { Listing, Segment } from "./listing.ts";
+import { replaces } from "./merge-groups.ts";
+import { joinPieces, type Piece } from "./pieces.ts";
+import { headerShape, readPieces, type Header } from "./read-segment.ts";
+import { chainFolder, stemOf } from "./segment-name.ts";
 
 interface Source {
   readonly segment: Segment;

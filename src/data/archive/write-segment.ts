@@ -1,14 +1,14 @@
 import { randomBytes } from "node:crypto";
-import type { Backup } from "../backup/backup.js";
-import { asFailure } from "../backup/failure.js";
-import { writePart } from "../backup/parts.js";
-import { writeSigned } from "../backup/signed.js";
-import type { Store } from "../backup/store.js";
-import { invariant, type QuorateError } from "../../base/errors/errors.js";
-import type { Vault } from "../../adapters/vault/vault.js";
-import type { Header } from "./read-segment.js";
-import { chainFolder, stemOf } from "./segment-name.js";
-import { encodeContent, fingerprintOf, type Content } from "./transactions.js";
+import type { Backup } from "../backup/backup.ts";
+import { asFailure } from "../backup/failure.ts";
+import { writePart } from "../backup/parts.ts";
+import { writeSigned } from "../backup/signed.ts";
+import type { Store } from "../backup/store.ts";
+import { invariant, type QuorateError } from "../../base/errors/errors.ts";
+import type { Vault } from "../../adapters/vault/vault.ts";
+import type { Header } from "./read-segment.ts";
+import { chainFolder, stemOf } from "./segment-name.ts";
+import { encodeContent, fingerprintOf, type Content } from "./transactions.ts";
 
 /** The header comes last: without it, the content is not a segment. @returns the vaults that failed */
 export async function writeSegment(

@@ -1,15 +1,15 @@
 /** The headers of age files, by the age library. */
 import { createHmac, hkdfSync } from "node:crypto";
 import type { Encrypter } from "age-encryption";
-import { isPostQuantum, type BackupSpec } from "../../cluster-file/backup-spec.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import { readSecretLine } from "../../base/files/secret-file.js";
-import { Secret } from "../../adapters/pki/secret.js";
-import { decrypterFor, encrypterFor, type Key, type Lock } from "../../adapters/records/seal.js";
-import { headerLength } from "./age-payload.js";
-import { readKeyFile, unreadableKey } from "./signing-key.js";
-import type { Envelope, Keyring, StoreOptions } from "./store.js";
-import { byPassphrase } from "./policy.js";
+import { isPostQuantum, type BackupSpec } from "../../cluster-file/backup-spec.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { readSecretLine } from "../../base/files/secret-file.ts";
+import { Secret } from "../../adapters/pki/secret.ts";
+import { decrypterFor, encrypterFor, type Key, type Lock } from "../../adapters/records/seal.ts";
+import { headerLength } from "./age-payload.ts";
+import { readKeyFile, unreadableKey } from "./signing-key.ts";
+import type { Envelope, Keyring, StoreOptions } from "./store.ts";
+import { byPassphrase } from "./policy.ts";
 
 /** File keys that stay in memory, so that a machine without an identity can prove what it has just written. */
 const remembered = 10_000;

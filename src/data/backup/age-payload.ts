@@ -1,8 +1,8 @@
 /** The payload of an age v1 file (c2sp.org/age), by node:crypto, which is many times faster than the age library. */
 import { createCipheriv, createDecipheriv, hkdfSync, randomBytes } from "node:crypto";
-import type { Chunks } from "../../adapters/vault/vault.js";
-import { blocksOf } from "./blocks.js";
-import type { Envelope, Keyring } from "./store.js";
+import type { Chunks } from "../../adapters/vault/vault.ts";
+import { blocksOf } from "./blocks.ts";
+import type { Envelope, Keyring } from "./store.ts";
 
 const [blockBytes, authTagLength, saltBytes] = [64 << 10, 16, 16];
 const headerLimitBytes = 1 << 20;

@@ -1,9 +1,9 @@
 /** The backups that a location keeps beyond its rules, because another location is still to get them. Pure. */
-import type { Vault } from "../../adapters/vault/vault.js";
-import type { BackupSpec } from "../../cluster-file/backup-spec.js";
-import { isExtra, soundCopies, type Backup, type Catalogue } from "./backup.js";
-import { numberOf } from "./names.js";
-import { retainedIn } from "./restore-points.js";
+import type { Vault } from "../../adapters/vault/vault.ts";
+import type { BackupSpec } from "../../cluster-file/backup-spec.ts";
+import { isExtra, soundCopies, type Backup, type Catalogue } from "./backup.ts";
+import { numberOf } from "./names.ts";
+import { retainedIn } from "./restore-points.ts";
 
 /** What a location's `keep` retains, and it is not known to have. The newest first. */
 export interface Awaited {

@@ -1,9 +1,9 @@
 /** What is in the vaults, as values. */
-import type { Vault, VaultObject } from "../../adapters/vault/vault.js";
-import type { VaultProblem } from "./failure.js";
-import type { Manifest, Proof } from "./manifest.js";
-import type { Store } from "./store.js";
-import type { TakenElsewhere } from "./taken-elsewhere.js";
+import type { Vault, VaultObject } from "../../adapters/vault/vault.ts";
+import type { VaultProblem } from "./failure.ts";
+import type { Manifest, Proof } from "./manifest.ts";
+import type { Store } from "./store.ts";
+import type { TakenElsewhere } from "./taken-elsewhere.ts";
 
 export interface Copy {
   readonly vault: Vault;

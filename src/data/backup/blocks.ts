@@ -1,4 +1,4 @@
-import type { Chunks } from "../../adapters/vault/vault.js";
+import type { Chunks } from "../../adapters/vault/vault.ts";
 
 /**
  * Cut a stream into blocks of one size. Only the last one may be shorter, and it is empty only if the stream is. A block

@@ -1,15 +1,15 @@
 /** The catalogue is read from the signed documents in the vaults. There is no index that could differ from them. */
-import { isStale, type Backup, type Catalogue, type Successors } from "./backup.js";
-import { problemIn, type VaultProblem } from "./failure.js";
-import { rivalsIn } from "./histories.js";
-import { readTakenElsewhere } from "./last-taken.js";
-import { highestFirst } from "./names.js";
-import { inOrder } from "./order.js";
-import { isOfPredecessor } from "./owner.js";
-import { withPin } from "./pins.js";
-import { readVault, type Entry } from "./read-vault.js";
-import type { Store } from "./store.js";
-import { successorsIn } from "./successors.js";
+import { isStale, type Backup, type Catalogue, type Successors } from "./backup.ts";
+import { problemIn, type VaultProblem } from "./failure.ts";
+import { rivalsIn } from "./histories.ts";
+import { readTakenElsewhere } from "./last-taken.ts";
+import { highestFirst } from "./names.ts";
+import { inOrder } from "./order.ts";
+import { isOfPredecessor } from "./owner.ts";
+import { withPin } from "./pins.ts";
+import { readVault, type Entry } from "./read-vault.ts";
+import type { Store } from "./store.ts";
+import { successorsIn } from "./successors.ts";
 
 /**
  * Never rejects because of a vault or of what it holds.

@@ -1,14 +1,14 @@
-import { byHand, joined, quorate } from "../../base/errors/advice.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import { isAfterBreak, isStale, type Backup, type Catalogue, type Refused } from "./backup.js";
-import { errorOf, type VaultProblem } from "./failure.js";
-import { rivalsIn } from "./histories.js";
-import { isLabel } from "./label.js";
-import { highestFirst, minuteOf, numberOf } from "./names.js";
-import { namesakesIn, wasTakenAt } from "./namesakes.js";
-import { inOrder } from "./order.js";
-import { ownAndEarlier, ownAndOthers } from "./owner.js";
-import { flagsTextOf } from "./taken-elsewhere.js";
+import { byHand, joined, quorate } from "../../base/errors/advice.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { isAfterBreak, isStale, type Backup, type Catalogue, type Refused } from "./backup.ts";
+import { errorOf, type VaultProblem } from "./failure.ts";
+import { rivalsIn } from "./histories.ts";
+import { isLabel } from "./label.ts";
+import { highestFirst, minuteOf, numberOf } from "./names.ts";
+import { namesakesIn, wasTakenAt } from "./namesakes.ts";
+import { inOrder } from "./order.ts";
+import { ownAndEarlier, ownAndOthers } from "./owner.ts";
+import { flagsTextOf } from "./taken-elsewhere.ts";
 
 /**
  * "proven" and "latest" refuse when a newer backup may exist that cannot be read. Otherwise whoever can damage or cut

@@ -1,19 +1,19 @@
 /** Collects what a restore needs besides the database. */
 import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
-import type { Spec } from "../../cluster-file/spec.js";
-import { needsRecordedClient, specBehind, type Connection } from "../../cluster-file/connection.js";
-import { withoutPingUrl } from "../../cluster-file/text/secret-ping.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import { leasesIn } from "../../adapters/etcd/database/leases.js";
-import type { Pages } from "../../adapters/etcd/database/pages.js";
-import { authIn } from "../../adapters/etcd/database/stored-auth.js";
-import { bucketsOf } from "../../adapters/etcd/database/stored-members.js";
-import { ifThere } from "../../base/files/if-there.js";
-import type { Authority } from "../../adapters/pki/authority.js";
-import { pkiFolder } from "../../adapters/pki/files.js";
-import type { BackupContext } from "./manifest.js";
-import type { Source } from "./source.js";
+import type { Spec } from "../../cluster-file/spec.ts";
+import { needsRecordedClient, specBehind, type Connection } from "../../cluster-file/connection.ts";
+import { withoutPingUrl } from "../../cluster-file/text/secret-ping.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { leasesIn } from "../../adapters/etcd/database/leases.ts";
+import type { Pages } from "../../adapters/etcd/database/pages.ts";
+import { authIn } from "../../adapters/etcd/database/stored-auth.ts";
+import { bucketsOf } from "../../adapters/etcd/database/stored-members.ts";
+import { ifThere } from "../../base/files/if-there.ts";
+import type { Authority } from "../../adapters/pki/authority.ts";
+import { pkiFolder } from "../../adapters/pki/files.ts";
+import type { BackupContext } from "./manifest.ts";
+import type { Source } from "./source.ts";
 
 type CertificateReader = Pick<Authority, "trusted"> & Partial<Pick<Authority, "stored">>;
 

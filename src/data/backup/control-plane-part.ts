@@ -1,11 +1,11 @@
 /** What the nodes of kubeadm's control plane share. With it, new hosts become nodes. It is always encrypted. */
 import { posix } from "node:path";
 import * as z from "zod/mini";
-import { byHand, quorate } from "../../base/errors/advice.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import type { Backup } from "./backup.js";
-import { readJson } from "./fetch.js";
-import type { Store } from "./store.js";
+import { byHand, quorate } from "../../base/errors/advice.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import type { Backup } from "./backup.ts";
+import { readJson } from "./fetch.ts";
+import type { Store } from "./store.ts";
 
 // oxlint-disable-next-line no-control-regex -- control characters are what is refused
 const plainPath = /^\/[^\u0000-\u001f\u007f]*[^\u0000-\u001f\u007f/]$/;

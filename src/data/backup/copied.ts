@@ -1,5 +1,5 @@
 /** The result of copying backups between locations. Types only. */
-import type { VaultProblem } from "./failure.js";
+import type { VaultProblem } from "./failure.ts";
 
 /** What has arrived. */
 export interface Arrived {

@@ -1,14 +1,14 @@
 /** Gives a vault what it lacks of one backup. The manifest comes last, so a killed copy is no backup, and is continued. */
-import type { Vault } from "../../adapters/vault/vault.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import type { Backup, Copy } from "./backup.js";
-import type { Arrived } from "./copied.js";
-import { copyDocument, copyPart, type Way } from "./copy-objects.js";
-import { asFailure } from "./failure.js";
-import type { Transfer } from "./fetch.js";
-import { folderOf, manifestOf, partsOf, proofNumbers, proofOf } from "./names.js";
-import { checkPart } from "./parts.js";
-import { lastPinRecord } from "./pins.js";
+import type { Vault } from "../../adapters/vault/vault.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import type { Backup, Copy } from "./backup.ts";
+import type { Arrived } from "./copied.ts";
+import { copyDocument, copyPart, type Way } from "./copy-objects.ts";
+import { asFailure } from "./failure.ts";
+import type { Transfer } from "./fetch.ts";
+import { folderOf, manifestOf, partsOf, proofNumbers, proofOf } from "./names.ts";
+import { checkPart } from "./parts.ts";
+import { lastPinRecord } from "./pins.ts";
 
 export interface CopyChoices extends Transfer {
   /** Read a copy that the target has already, although no damage of it is known. */

@@ -1,13 +1,13 @@
 /** Copies objects between vaults as they are stored, so it needs no key. Each is read back from where it has arrived. */
 import { crc32 } from "node:zlib";
-import type { Vault } from "../../adapters/vault/vault.js";
-import { wholeOf } from "../../adapters/vault/whole.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import { tapped } from "./blocks.js";
-import { asFailure } from "./failure.js";
-import type { Transfer } from "./fetch.js";
-import type { Part } from "./manifest.js";
-import { checkPart, storedBytes } from "./parts.js";
+import type { Vault } from "../../adapters/vault/vault.ts";
+import { wholeOf } from "../../adapters/vault/whole.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { tapped } from "./blocks.ts";
+import { asFailure } from "./failure.ts";
+import type { Transfer } from "./fetch.ts";
+import type { Part } from "./manifest.ts";
+import { checkPart, storedBytes } from "./parts.ts";
 
 export interface Way extends Transfer {
   readonly from: Vault;

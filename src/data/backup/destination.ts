@@ -1,21 +1,21 @@
 /** The vaults that a new backup goes to: its number there, and the notes and the cleaning around each attempt. */
-import type { QuorateError } from "../../base/errors/errors.js";
-import type { Vault } from "../../adapters/vault/vault.js";
-import { isStale, isUsable, type Backup, type Catalogue, type UnknownKey } from "./backup.js";
-import { readCatalogue } from "./catalogue.js";
-import { errorOf, type VaultProblem } from "./failure.js";
-import { rivalProblems, rivalsIn } from "./histories.js";
-import { removeAttempt } from "./leftovers.js";
-import type { Manifest } from "./manifest.js";
-import { newName } from "./names.js";
-import { namesakesIn } from "./namesakes.js";
-import { abandoned, lastStored, noteBegun, noteStored } from "./notes.js";
-import { numberingAfter, type Numbering } from "./numbering.js";
-import { inOrder } from "./order.js";
-import { demandKnownCluster, isOfConnection } from "./owner.js";
-import type { Store } from "./store.js";
-import type { Described } from "./succession.js";
-import { choosePolicy, encryptingAs, policiesIn, type ChosenPolicy, type LaterPolicy } from "./policy.js";
+import type { QuorateError } from "../../base/errors/errors.ts";
+import type { Vault } from "../../adapters/vault/vault.ts";
+import { isStale, isUsable, type Backup, type Catalogue, type UnknownKey } from "./backup.ts";
+import { readCatalogue } from "./catalogue.ts";
+import { errorOf, type VaultProblem } from "./failure.ts";
+import { rivalProblems, rivalsIn } from "./histories.ts";
+import { removeAttempt } from "./leftovers.ts";
+import type { Manifest } from "./manifest.ts";
+import { newName } from "./names.ts";
+import { namesakesIn } from "./namesakes.ts";
+import { abandoned, lastStored, noteBegun, noteStored } from "./notes.ts";
+import { numberingAfter, type Numbering } from "./numbering.ts";
+import { inOrder } from "./order.ts";
+import { demandKnownCluster, isOfConnection } from "./owner.ts";
+import type { Store } from "./store.ts";
+import type { Described } from "./succession.ts";
+import { choosePolicy, encryptingAs, policiesIn, type ChosenPolicy, type LaterPolicy } from "./policy.ts";
 
 export interface Destination extends Numbering, ChosenPolicy {
   /** It encrypts as `policy` says. */

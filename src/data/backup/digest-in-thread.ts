@@ -1,7 +1,7 @@
 /** SHA-256 on a second core. A snapshot is hashed as it comes and as it is stored, and each can keep a core busy. */
 import { on } from "node:events";
 import { Worker } from "node:worker_threads";
-import type { Chunks } from "../../adapters/vault/vault.js";
+import type { Chunks } from "../../adapters/vault/vault.ts";
 
 const slotBytes = 1 << 20;
 const slots = 4;

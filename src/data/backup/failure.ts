@@ -1,4 +1,4 @@
-import { QuorateError, type ErrorCode } from "../../base/errors/errors.js";
+import { QuorateError, type ErrorCode } from "../../base/errors/errors.ts";
 
 /** Why something failed in one vault, as plain data. */
 export interface VaultProblem {

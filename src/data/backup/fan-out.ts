@@ -1,8 +1,8 @@
 /** Writes one stream to several vaults. The slowest sets the pace, and one that fails does not stop the others. */
 import { PassThrough } from "node:stream";
-import { QuorateError } from "../../base/errors/errors.js";
-import type { Chunks, Vault } from "../../adapters/vault/vault.js";
-import { asFailure } from "./failure.js";
+import { QuorateError } from "../../base/errors/errors.ts";
+import type { Chunks, Vault } from "../../adapters/vault/vault.ts";
+import { asFailure } from "./failure.ts";
 
 /** @throws QuorateError E_VAULT, E_VAULT_TAKEN */
 export async function createNew(vault: Vault, name: string, content: Chunks): Promise<void> {

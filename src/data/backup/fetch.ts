@@ -1,17 +1,17 @@
 /** Reads the parts of a backup from the first vault that has them unchanged. */
 import { rm } from "node:fs/promises";
 import type * as z from "zod/mini";
-import { QuorateError } from "../../base/errors/errors.js";
-import { jsonIn } from "../../base/files/json.js";
-import { writeStream } from "../../base/files/write-stream.js";
-import type { Vault } from "../../adapters/vault/vault.js";
-import { wholeOf } from "../../adapters/vault/whole.js";
-import type { Backup } from "./backup.js";
-import { tapped } from "./blocks.js";
-import { asFailure } from "./failure.js";
-import { caKeysShape, contextShape, type BackupContext, type Part } from "./manifest.js";
-import { readPart } from "./parts.js";
-import type { Store } from "./store.js";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { jsonIn } from "../../base/files/json.ts";
+import { writeStream } from "../../base/files/write-stream.ts";
+import type { Vault } from "../../adapters/vault/vault.ts";
+import { wholeOf } from "../../adapters/vault/whole.ts";
+import type { Backup } from "./backup.ts";
+import { tapped } from "./blocks.ts";
+import { asFailure } from "./failure.ts";
+import { caKeysShape, contextShape, type BackupContext, type Part } from "./manifest.ts";
+import { readPart } from "./parts.ts";
+import type { Store } from "./store.ts";
 
 export interface Transfer {
   /** Called often, with bytes. */

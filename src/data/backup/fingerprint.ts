@@ -1,6 +1,6 @@
 /** What a source and its restored copy must agree on. */
-import { hashAt, type KvHash, type Member } from "../../adapters/etcd/cluster.js";
-import { compareVersions } from "../../base/versions/versions.js";
+import { hashAt, type KvHash, type Member } from "../../adapters/etcd/cluster.ts";
+import { compareVersions } from "../../base/versions/versions.ts";
 
 export interface Fingerprint {
   readonly revision: bigint;

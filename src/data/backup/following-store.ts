@@ -1,7 +1,7 @@
 /** A cluster gets a new ID when it is restored, so a world that stays open asks for the ID again. */
-import { QuorateError } from "../../base/errors/errors.js";
-import type { Clock } from "../../base/time/clock.js";
-import type { Connected, Store } from "./store.js";
+import { QuorateError } from "../../base/errors/errors.ts";
+import type { Clock } from "../../base/time/clock.ts";
+import type { Connected, Store } from "./store.ts";
 
 /** Longer than most commands, which then ask only once. */
 const validMs = 30_000;

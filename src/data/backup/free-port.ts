@@ -1,7 +1,7 @@
 /** A port is free when it is chosen, and any connection of this machine can take it before etcd listens. */
 import { once } from "node:events";
 import { createServer, type AddressInfo } from "node:net";
-import { QuorateError } from "../../base/errors/errors.js";
+import { QuorateError } from "../../base/errors/errors.ts";
 
 const mostAttempts = 5;
 

@@ -1,10 +1,10 @@
 /** gzip on several cores: each block is a gzip member of its own, and `gzip -d` reads them as one file (RFC 1952). */
 import { pipeline, Readable } from "node:stream";
 import { createGunzip } from "node:zlib";
-import { gzipBlock, isCompressible } from "../../base/files/gzip-block.js";
-import { awaitedLater } from "../../base/files/write-stream.js";
-import type { Chunks } from "../../adapters/vault/vault.js";
-import { blocksOf } from "./blocks.js";
+import { gzipBlock, isCompressible } from "../../base/files/gzip-block.ts";
+import { awaitedLater } from "../../base/files/write-stream.ts";
+import type { Chunks } from "../../adapters/vault/vault.ts";
+import { blocksOf } from "./blocks.ts";
 
 const blockBytes = 1 << 20;
 /** One of the four threads of Node's pool stays free for the disk. */

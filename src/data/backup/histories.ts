@@ -2,12 +2,12 @@
  * Where the data of one cluster's backups breaks. A writer compares the cluster only with the last backup that it
  * trusts and can reach, so every reader judges the whole list again. Pure.
  */
-import { reasonText, type Reason } from "../lineage/compare.js";
-import { isStale, isUsable, type Backup, type Catalogue } from "./backup.js";
-import type { VaultProblem } from "./failure.js";
-import { minuteOf, numberOf } from "./names.js";
-import { inOrder } from "./order.js";
-import { compareBackups, isAmong, seriesOf } from "./succession.js";
+import { reasonText, type Reason } from "../lineage/compare.ts";
+import { isStale, isUsable, type Backup, type Catalogue } from "./backup.ts";
+import type { VaultProblem } from "./failure.ts";
+import { minuteOf, numberOf } from "./names.ts";
+import { inOrder } from "./order.ts";
+import { compareBackups, isAmong, seriesOf } from "./succession.ts";
 
 /** Backups of which each has the data of those before it. */
 export interface History {

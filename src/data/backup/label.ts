@@ -1,5 +1,5 @@
 /** A label names a pinned backup, so it must not be a word that names a backup or the cluster in another way. Pure. */
-import { QuorateError } from "../../base/errors/errors.js";
+import { QuorateError } from "../../base/errors/errors.ts";
 
 const reserved = ["latest", "proven", "live"];
 const longest = 64;

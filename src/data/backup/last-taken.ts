@@ -5,15 +5,15 @@
 import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import * as z from "zod/mini";
-import { makeFolder } from "../../adapters/pki/files.js";
-import { swapFile } from "../../base/files/durable-file.js";
-import { jsonIn } from "../../base/files/json.js";
-import { recordFormats, recordText } from "../../base/files/record-format.js";
-import { isStale, type Backup } from "./backup.js";
-import { manifestShape } from "./manifest.js";
-import { storeWords } from "./store-words.js";
-import type { Store } from "./store.js";
-import type { TakenElsewhere } from "./taken-elsewhere.js";
+import { makeFolder } from "../../adapters/pki/files.ts";
+import { swapFile } from "../../base/files/durable-file.ts";
+import { jsonIn } from "../../base/files/json.ts";
+import { recordFormats, recordText } from "../../base/files/record-format.ts";
+import { isStale, type Backup } from "./backup.ts";
+import { manifestShape } from "./manifest.ts";
+import { storeWords } from "./store-words.ts";
+import type { Store } from "./store.ts";
+import type { TakenElsewhere } from "./taken-elsewhere.ts";
 
 const noteName = "last-backup.json";
 

@@ -1,9 +1,9 @@
 /** Removes what failed and killed backups have left in the vaults. */
-import { asFailure } from "./failure.js";
-import { folderOf, manifestOf } from "./names.js";
-import { noteEnded } from "./notes.js";
-import type { Vault } from "../../adapters/vault/vault.js";
-import type { Store } from "./store.js";
+import { asFailure } from "./failure.ts";
+import { folderOf, manifestOf } from "./names.ts";
+import { noteEnded } from "./notes.ts";
+import type { Vault } from "../../adapters/vault/vault.ts";
+import type { Store } from "./store.ts";
 
 /**
  * Remove the objects of this machine's own attempt from the vaults in which it has no manifest. What cannot be removed

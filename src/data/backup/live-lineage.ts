@@ -1,12 +1,12 @@
 /** What a live member shows of its data, for the comparison with a backup. */
-import { ifEtcdFails, type Member } from "../../adapters/etcd/cluster.js";
-import { evidenceOf } from "../lineage/collect.js";
-import { compareLineage } from "../lineage/compare.js";
-import { identityInStatus, type Checkpoint, type DataIdentity } from "../lineage/identity.js";
-import { countAt, currentHash } from "./fingerprint.js";
-import type { Manifest } from "./manifest.js";
-import type { Source } from "./source.js";
-import { identityInManifest } from "./succession.js";
+import { ifEtcdFails, type Member } from "../../adapters/etcd/cluster.ts";
+import { evidenceOf } from "../lineage/collect.ts";
+import { compareLineage } from "../lineage/compare.ts";
+import { identityInStatus, type Checkpoint, type DataIdentity } from "../lineage/identity.ts";
+import { countAt, currentHash } from "./fingerprint.ts";
+import type { Manifest } from "./manifest.ts";
+import type { Source } from "./source.ts";
+import { identityInManifest } from "./succession.ts";
 
 type Answering = Pick<Source, "member" | "status">;
 

@@ -1,6 +1,6 @@
 /** Finds the members that belong to the cluster's present majority. Their data is not compared here. */
-import { asEtcdError } from "../../adapters/etcd/cluster.js";
-import { deadline, isSlow, NoSoundSource, reaches, type Answers, type PassedOver, type Source } from "./source.js";
+import { asEtcdError } from "../../adapters/etcd/cluster.ts";
+import { deadline, isSlow, NoSoundSource, reaches, type Answers, type PassedOver, type Source } from "./source.ts";
 
 /** The part of the cluster that has the quorum. */
 export interface Majority {

@@ -1,7 +1,7 @@
 /** The documents of a backup. Numbers of 64 bits are decimal strings, IDs are hex, and times are ISO 8601. */
 import * as z from "zod/mini";
-import { isObjectName } from "../../adapters/vault/vault.js";
-import { evidenceShape } from "../lineage/identity.js";
+import { isObjectName } from "../../adapters/vault/vault.ts";
+import { evidenceShape } from "../lineage/identity.ts";
 
 const matching = (pattern: RegExp) => z.string().check(z.regex(pattern));
 const int64 = matching(/^-?\d{1,20}$/);

@@ -1,7 +1,7 @@
 /** Names of backups and their objects. */
 import { randomBytes } from "node:crypto";
-import type { VaultObject } from "../../adapters/vault/vault.js";
-import type { Manifest, Part } from "./manifest.js";
+import type { VaultObject } from "../../adapters/vault/vault.ts";
+import type { Manifest, Part } from "./manifest.ts";
 
 export const backupsFolder = "backups/";
 /** Has one folder per backup, with the changes that followed it. */

@@ -2,12 +2,12 @@
  * What the manifests show of clusters that have one name: a disaster gives a cluster a new ID, and a container a new
  * host. A clone for staging has the same data too, so only the endpoints tell a replacement from a copy. Pure.
  */
-import { digestOf } from "../../base/files/digest.js";
-import { compareRestored, wasBroughtIn } from "../lineage/compare.js";
-import { isStale, type Backup } from "./backup.js";
-import type { Manifest } from "./manifest.js";
-import { highestFirst, minuteOf, numberOf } from "./names.js";
-import { identityInManifest, type Described } from "./succession.js";
+import { digestOf } from "../../base/files/digest.ts";
+import { compareRestored, wasBroughtIn } from "../lineage/compare.ts";
+import { isStale, type Backup } from "./backup.ts";
+import type { Manifest } from "./manifest.ts";
+import { highestFirst, minuteOf, numberOf } from "./names.ts";
+import { identityInManifest, type Described } from "./succession.ts";
 
 /** The backups of one cluster ID, or of one workload on one host. Stale copies and breaks are not among them. */
 export interface Namesake {

@@ -1,7 +1,7 @@
 /** k3s and RKE2 keep their CAs in etcd, encrypted with the server's token. A new host cannot use a backup without it. */
-import { ifEtcdFails } from "../../adapters/etcd/cluster.js";
-import type { Connection } from "../../cluster-file/connection.js";
-import { deadline, type Candidate } from "./source.js";
+import { ifEtcdFails } from "../../adapters/etcd/cluster.ts";
+import type { Connection } from "../../cluster-file/connection.ts";
+import { deadline, type Candidate } from "./source.ts";
 
 /** @returns the token's file, as far as it is known; undefined for other clusters */
 export async function neededToken({ login }: Connection, { member }: Candidate): Promise<string | undefined> {

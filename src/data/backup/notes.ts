@@ -2,14 +2,14 @@
 import { readdir, rm } from "node:fs/promises";
 import { hostname } from "node:os";
 import { join } from "node:path";
-import { digestOf } from "../../base/files/digest.js";
-import { swapFile } from "../../base/files/durable-file.js";
-import { ifThere } from "../../base/files/if-there.js";
-import { processRuns } from "../../base/files/process-runs.js";
-import { makeFolder, readIfThere } from "../../adapters/pki/files.js";
-import type { Vault } from "../../adapters/vault/vault.js";
-import { isBackupName } from "./names.js";
-import type { Store } from "./store.js";
+import { digestOf } from "../../base/files/digest.ts";
+import { swapFile } from "../../base/files/durable-file.ts";
+import { ifThere } from "../../base/files/if-there.ts";
+import { processRuns } from "../../base/files/process-runs.ts";
+import { makeFolder, readIfThere } from "../../adapters/pki/files.ts";
+import type { Vault } from "../../adapters/vault/vault.ts";
+import { isBackupName } from "./names.ts";
+import type { Store } from "./store.ts";
 
 async function note({ records }: Store, name: string, text: string): Promise<void> {
   if (records === undefined) return;

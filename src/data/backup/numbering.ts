@@ -1,8 +1,8 @@
 /** The place of a new backup among those that its locations have: its number, its series, and what it follows. */
 import { randomBytes } from "node:crypto";
-import type { SeriesNumbers } from "./manifest.js";
-import { numberOf } from "./names.js";
-import { seriesOf, type Described } from "./succession.js";
+import type { SeriesNumbers } from "./manifest.ts";
+import { numberOf } from "./names.ts";
+import { seriesOf, type Described } from "./succession.ts";
 
 export interface Numbering {
   /** Higher than that of every backup that was seen. */

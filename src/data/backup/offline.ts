@@ -1,4 +1,4 @@
-import type { Copy } from "./backup.js";
+import type { Copy } from "./backup.ts";
 
 /** The storage class, such as GLACIER, from which the store must restore a part of this copy before it can be read. */
 export const offlineClassOf = ({ objects }: Pick<Copy, "objects">): string | undefined =>

@@ -1,25 +1,25 @@
 import { existsSync } from "node:fs";
 import { access, constants, readdir } from "node:fs/promises";
 import { join, resolve } from "node:path";
-import type { Bucket } from "../../adapters/vault/vault.js";
-import { backupDefaults, backupOf, type BackupSpec } from "../../cluster-file/backup-spec.js";
-import { backupOfConnection } from "../../cluster-file/connection-backup.js";
-import type { Connection } from "../../cluster-file/connection.js";
-import { defaultName } from "../../cluster-file/connection-to.js";
-import type { Spec } from "../../cluster-file/spec.js";
-import { parseVault, vaultForms, type S3VaultSpec, type VaultSpec } from "../../cluster-file/vault-url.js";
-import type { Workload } from "../../cluster-file/workload.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import { clusterFolder, clustersFolder, userStateFolder } from "../../base/files/user-state-folder.js";
-import { makeFolder } from "../../adapters/pki/files.js";
-import { openBucket, openVault } from "../../adapters/vault/open-vault.js";
-import { ageKeys } from "./age-keys.js";
-import { backupsFolder } from "./names.js";
-import { endpointDigest, nameInKey } from "./namesakes.js";
-import { nameWithId } from "./owner.js";
-import { signingKeys, type KeyPlaces } from "./signing-key.js";
-import { storeWords } from "./store-words.js";
-import type { Connected, Keyring, ServesHistory, Store, StoreOptions } from "./store.js";
+import type { Bucket } from "../../adapters/vault/vault.ts";
+import { backupDefaults, backupOf, type BackupSpec } from "../../cluster-file/backup-spec.ts";
+import { backupOfConnection } from "../../cluster-file/connection-backup.ts";
+import type { Connection } from "../../cluster-file/connection.ts";
+import { defaultName } from "../../cluster-file/connection-to.ts";
+import type { Spec } from "../../cluster-file/spec.ts";
+import { parseVault, vaultForms, type S3VaultSpec, type VaultSpec } from "../../cluster-file/vault-url.ts";
+import type { Workload } from "../../cluster-file/workload.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { clusterFolder, clustersFolder, userStateFolder } from "../../base/files/user-state-folder.ts";
+import { makeFolder } from "../../adapters/pki/files.ts";
+import { openBucket, openVault } from "../../adapters/vault/open-vault.ts";
+import { ageKeys } from "./age-keys.ts";
+import { backupsFolder } from "./names.ts";
+import { endpointDigest, nameInKey } from "./namesakes.ts";
+import { nameWithId } from "./owner.ts";
+import { signingKeys, type KeyPlaces } from "./signing-key.ts";
+import { storeWords } from "./store-words.ts";
+import type { Connected, Keyring, ServesHistory, Store, StoreOptions } from "./store.ts";
 
 /** The vaults of a cluster file, or those of `options.from`. */
 export async function storeOf(options: StoreOptions, spec: Spec | undefined): Promise<Store> {

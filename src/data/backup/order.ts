@@ -2,8 +2,8 @@
  * The order in which backups were taken. Within a series the number decides, since clocks can jump. The series are
  * merged by what their writers had seen, and otherwise by their clocks. Pure.
  */
-import { numberOf } from "./names.js";
-import { hasSeen, isAheadOf, seriesOf, type Described } from "./succession.js";
+import { numberOf } from "./names.ts";
+import { hasSeen, isAheadOf, seriesOf, type Described } from "./succession.ts";
 
 /**
  * Milliseconds. Backups that begin this close together may get their snapshots in either order, and no cluster is

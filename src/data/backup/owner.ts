@@ -3,12 +3,12 @@
  * ID, so retention never touches another cluster's. Those of another ID are chosen only for a recorded predecessor,
  * or where the manifests show that they have the cluster's history. Pure.
  */
-import { QuorateError } from "../../base/errors/errors.js";
-import { again, byHand } from "../../base/errors/advice.js";
-import type { Catalogue } from "./backup.js";
-import type { Manifest } from "./manifest.js";
-import { inOrder } from "./order.js";
-import type { Store } from "./store.js";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { again, byHand } from "../../base/errors/advice.ts";
+import type { Catalogue } from "./backup.ts";
+import type { Manifest } from "./manifest.ts";
+import { inOrder } from "./order.ts";
+import type { Store } from "./store.ts";
 
 type Named = Pick<Manifest, "cluster" | "clusterId">;
 

@@ -1,14 +1,14 @@
 /** A part is an object that is compressed and encrypted as the settings say. A signed document holds its digest. */
 import { createHash } from "node:crypto";
-import { QuorateError } from "../../base/errors/errors.js";
-import type { Chunks, Vault } from "../../adapters/vault/vault.js";
-import { decrypted, encrypted } from "./age-payload.js";
-import { tapped } from "./blocks.js";
-import { digestedInThread } from "./digest-in-thread.js";
-import { fanOut } from "./fan-out.js";
-import { gunzipped, gzipped } from "./gzip.js";
-import type { Part } from "./manifest.js";
-import type { Store } from "./store.js";
+import { QuorateError } from "../../base/errors/errors.ts";
+import type { Chunks, Vault } from "../../adapters/vault/vault.ts";
+import { decrypted, encrypted } from "./age-payload.ts";
+import { tapped } from "./blocks.ts";
+import { digestedInThread } from "./digest-in-thread.ts";
+import { fanOut } from "./fan-out.ts";
+import { gunzipped, gzipped } from "./gzip.ts";
+import type { Part } from "./manifest.ts";
+import type { Store } from "./store.ts";
 
 /**
  * Stream content into vaults, in constant memory.

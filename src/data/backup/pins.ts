@@ -4,16 +4,16 @@
  * the others have pruned theirs, which errs on the side of the data.
  */
 import * as z from "zod/mini";
-import type { ReadableVault, VaultObject } from "../../adapters/vault/vault.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import type { Backup, Copy, Pin, PinRecord } from "./backup.js";
-import { asFailure, problemIn, type VaultProblem } from "./failure.js";
-import { isLabel } from "./label.js";
-import { folderOf } from "./names.js";
-import { noteChanged } from "./notes.js";
-import { signingFor } from "./owner.js";
-import { readSigned, writeSigned } from "./signed.js";
-import type { Store } from "./store.js";
+import type { ReadableVault, VaultObject } from "../../adapters/vault/vault.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import type { Backup, Copy, Pin, PinRecord } from "./backup.ts";
+import { asFailure, problemIn, type VaultProblem } from "./failure.ts";
+import { isLabel } from "./label.ts";
+import { folderOf } from "./names.ts";
+import { noteChanged } from "./notes.ts";
+import { signingFor } from "./owner.ts";
+import { readSigned, writeSigned } from "./signed.ts";
+import type { Store } from "./store.ts";
 
 const pinShape = z.object({ label: z.optional(z.string().check(z.refine(isLabel))) });
 

@@ -2,10 +2,10 @@
  * Members on machines have two default backup locations. `backup --ssh` writes to that of their place, and a backup
  * through their endpoints to the one that all clusters without a file share.
  */
-import { isStale, type Catalogue } from "./backup.js";
-import { readCatalogue } from "./catalogue.js";
-import { ownAndEarlier } from "./owner.js";
-import type { Store } from "./store.js";
+import { isStale, type Catalogue } from "./backup.ts";
+import { readCatalogue } from "./catalogue.ts";
+import { ownAndEarlier } from "./owner.ts";
+import type { Store } from "./store.ts";
 
 /** @returns the store that has the cluster's newest backup; the shared one when that of the place has none */
 export async function storeWithNewest(ofPlace: Store, shared: Store): Promise<Store> {

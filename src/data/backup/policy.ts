@@ -1,11 +1,11 @@
 /** For whom a new backup is encrypted, given what was decided later than this machine's file. Pure. */
-import { byHand, joined, namesText } from "../../base/errors/advice.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import type { Remedy } from "../../base/errors/remedy.js";
-import type { Backup, Catalogue } from "./backup.js";
-import type { Manifest } from "./manifest.js";
-import { inOrder } from "./order.js";
-import type { Store } from "./store.js";
+import { byHand, joined, namesText } from "../../base/errors/advice.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import type { Remedy } from "../../base/errors/remedy.ts";
+import type { Backup, Catalogue } from "./backup.ts";
+import type { Manifest } from "./manifest.ts";
+import { inOrder } from "./order.ts";
+import type { Store } from "./store.ts";
 
 /** Stands for a passphrase among the recipients. */
 export const byPassphrase = "passphrase";

@@ -1,14 +1,14 @@
 /** Checks that a snapshot file restores to what its source had. */
-import { QuorateError } from "../../base/errors/errors.js";
-import { asEtcdError, EtcdError, type KvHash, type Member } from "../../adapters/etcd/cluster.js";
-import { withBoltFile } from "../../adapters/etcd/database/bolt-file.js";
-import { hashKvOf } from "../../adapters/etcd/database/hash-kv.js";
-import { storeState } from "../../adapters/etcd/database/mvcc.js";
-import { CompactedError } from "../../adapters/etcd/keys/api.js";
-import { Event_EventType } from "../../adapters/etcd/proto/kv.js";
-import { lineOf } from "../../base/versions/versions.js";
-import { currentHash, fingerprintAt } from "./fingerprint.js";
-import type { Manifest } from "./manifest.js";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { asEtcdError, EtcdError, type KvHash, type Member } from "../../adapters/etcd/cluster.ts";
+import { withBoltFile } from "../../adapters/etcd/database/bolt-file.ts";
+import { hashKvOf } from "../../adapters/etcd/database/hash-kv.ts";
+import { storeState } from "../../adapters/etcd/database/mvcc.ts";
+import { CompactedError } from "../../adapters/etcd/keys/api.ts";
+import { Event_EventType } from "../../adapters/etcd/proto/kv.ts";
+import { lineOf } from "../../base/versions/versions.ts";
+import { currentHash, fingerprintAt } from "./fingerprint.ts";
+import type { Manifest } from "./manifest.ts";
 
 /** Milliseconds for each request. */
 const deadline = 60_000;

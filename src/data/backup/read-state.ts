@@ -1,9 +1,9 @@
 /** Reads all that the schedule depends on: the locations, and this machine's notes. */
-import type { Catalogue } from "./backup.js";
-import { readCatalogue } from "./catalogue.js";
-import { unfilled } from "./notes.js";
-import { stateOf, type BackupState } from "./state.js";
-import type { Store } from "./store.js";
+import type { Catalogue } from "./backup.ts";
+import { readCatalogue } from "./catalogue.ts";
+import { unfilled } from "./notes.ts";
+import { stateOf, type BackupState } from "./state.ts";
+import type { Store } from "./store.ts";
 
 /** @param recent read only back to the newest restore-tested backup */
 export async function readState(

@@ -1,10 +1,10 @@
 /** Reads the signed documents of the backups in one vault: all of them, or the few that say what the newest is. */
 import pMap from "p-map";
-import { withReadAhead } from "../../adapters/vault/in-bulk.js";
-import type { ReadableVault, Vault, VaultObject } from "../../adapters/vault/vault.js";
-import { isStale, type Backup, type Copy, type Refused } from "./backup.js";
-import { asFailure, problemIn } from "./failure.js";
-import { manifestShape, proofShape, type Proof } from "./manifest.js";
+import { withReadAhead } from "../../adapters/vault/in-bulk.ts";
+import type { ReadableVault, Vault, VaultObject } from "../../adapters/vault/vault.ts";
+import { isStale, type Backup, type Copy, type Refused } from "./backup.ts";
+import { asFailure, problemIn } from "./failure.ts";
+import { manifestShape, proofShape, type Proof } from "./manifest.ts";
 import {
   backupsFolder,
   byBackup,
@@ -15,12 +15,12 @@ import {
   partsOf,
   proofNumbers,
   proofOf,
-} from "./names.js";
-import { lastStored } from "./notes.js";
-import { isOwn } from "./owner.js";
-import { listedRecords, readPinRecord } from "./pins.js";
-import { readClaimed, readSigned } from "./signed.js";
-import type { Store } from "./store.js";
+} from "./names.ts";
+import { lastStored } from "./notes.ts";
+import { isOwn } from "./owner.ts";
+import { listedRecords, readPinRecord } from "./pins.ts";
+import { readClaimed, readSigned } from "./signed.ts";
+import type { Store } from "./store.ts";
 
 export type FoundCopy = Copy & Pick<Backup, "name" | "manifest" | "signed" | "signedBy">;
 

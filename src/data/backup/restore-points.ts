@@ -1,11 +1,11 @@
 /** The copies in one vault, with all that retention needs to know of them. Pure. */
-import type { Vault, VaultObject } from "../../adapters/vault/vault.js";
-import { keepIn, type BackupSpec } from "../../cluster-file/backup-spec.js";
-import { isAfterBreak, isExtra, isStale, soundCopies, type Backup, type Catalogue } from "./backup.js";
-import { historiesOf, withClaims } from "./histories.js";
-import { inOrder } from "./order.js";
-import { reasonsToKeep, type RestorePoint } from "./retention.js";
-import type { Store } from "./store.js";
+import type { Vault, VaultObject } from "../../adapters/vault/vault.ts";
+import { keepIn, type BackupSpec } from "../../cluster-file/backup-spec.ts";
+import { isAfterBreak, isExtra, isStale, soundCopies, type Backup, type Catalogue } from "./backup.ts";
+import { historiesOf, withClaims } from "./histories.ts";
+import { inOrder } from "./order.ts";
+import { reasonsToKeep, type RestorePoint } from "./retention.ts";
+import type { Store } from "./store.ts";
 
 export interface StoredPoint extends RestorePoint {
   readonly objects: readonly VaultObject[];

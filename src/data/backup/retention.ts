@@ -1,6 +1,6 @@
 /** Which backups of one vault are kept. It does not depend on the present time, so a wrong clock removes nothing. */
-import { keepRules, type Keep } from "../../cluster-file/backup-spec.js";
-import { offsetAt } from "../../cluster-file/time-zone.js";
+import { keepRules, type Keep } from "../../cluster-file/backup-spec.ts";
+import { offsetAt } from "../../cluster-file/time-zone.ts";
 
 export interface RestorePoint {
   readonly name: string;

@@ -1,7 +1,7 @@
 /** Backups as plain JSON, for tables and for other programs. */
-import { isAfterBreak, isExtra, isStale, isUsable, type Backup } from "./backup.js";
-import type { Manifest } from "./manifest.js";
-import { offlineClassOf } from "./offline.js";
+import { isAfterBreak, isExtra, isStale, isUsable, type Backup } from "./backup.ts";
+import type { Manifest } from "./manifest.ts";
+import { offlineClassOf } from "./offline.ts";
 
 export interface BackupRow extends Pick<
   Manifest,

@@ -1,12 +1,12 @@
 /** When backups are due, by `every` or by `at`. All follows from the last backup, so a missed time is made up for once. */
-import { QuorateError } from "../../base/errors/errors.js";
-import { byHand, joined } from "../../base/errors/advice.js";
-import type { BackupSpec } from "../../cluster-file/backup-spec.js";
-import { cronOf } from "../../cluster-file/backup-times.js";
-import type { Connection } from "../../cluster-file/connection.js";
-import { howToWriteFile } from "../../cluster-file/file-advice.js";
-import { goDuration } from "../../cluster-file/quantities.js";
-import { timeInZone } from "../../cluster-file/time-zone.js";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { byHand, joined } from "../../base/errors/advice.ts";
+import type { BackupSpec } from "../../cluster-file/backup-spec.ts";
+import { cronOf } from "../../cluster-file/backup-times.ts";
+import type { Connection } from "../../cluster-file/connection.ts";
+import { howToWriteFile } from "../../cluster-file/file-advice.ts";
+import { goDuration } from "../../cluster-file/quantities.ts";
+import { timeInZone } from "../../cluster-file/time-zone.ts";
 
 /** Times are milliseconds since the epoch. Each function takes the time of the last backup. */
 export interface Schedule {

@@ -1,19 +1,19 @@
 /** Restores a snapshot file with etcd's own tool, and serves it from a real etcd on loopback. */
 import { cp, readFile, stat, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { ifEtcdFails, type V2Key } from "../../adapters/etcd/cluster.js";
-import { v2StoreOf } from "../../adapters/etcd/v2/store-of-keys.js";
-import { parseSnapshot, snapshotAt, snapshotFile, snapshotName } from "../../adapters/etcd/wal/raft-snapshot.js";
-import { membershipIn, parseV2Store } from "../../adapters/etcd/wal/v2-store.js";
-import { invariant } from "../../base/errors/errors.js";
-import { temporaryCopyMode } from "../../base/files/copy-mode.js";
-import { workFolder } from "../../base/files/work-folder.js";
-import type { EtcdPrograms } from "../../adapters/release/on-path.js";
-import { within } from "../../base/time/within.js";
-import { demandScratchRoom, scratchWalBytes } from "./scratch-room.js";
-import type { ScratchEtcd } from "./store.js";
-import { tethered } from "./tethered.js";
-import { nowhere, quickElection, startUntil, timeoutMs } from "./throw-away.js";
+import { ifEtcdFails, type V2Key } from "../../adapters/etcd/cluster.ts";
+import { v2StoreOf } from "../../adapters/etcd/v2/store-of-keys.ts";
+import { parseSnapshot, snapshotAt, snapshotFile, snapshotName } from "../../adapters/etcd/wal/raft-snapshot.ts";
+import { membershipIn, parseV2Store } from "../../adapters/etcd/wal/v2-store.ts";
+import { invariant } from "../../base/errors/errors.ts";
+import { temporaryCopyMode } from "../../base/files/copy-mode.ts";
+import { workFolder } from "../../base/files/work-folder.ts";
+import type { EtcdPrograms } from "../../adapters/release/on-path.ts";
+import { within } from "../../base/time/within.ts";
+import { demandScratchRoom, scratchWalBytes } from "./scratch-room.ts";
+import type { ScratchEtcd } from "./store.ts";
+import { tethered } from "./tethered.ts";
+import { nowhere, quickElection, startUntil, timeoutMs } from "./throw-away.ts";
 
 const identity = [
   "--initial-cluster-token=scratch",

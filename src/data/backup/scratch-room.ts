@@ -1,8 +1,8 @@
 /** Refuses a throw-away copy for which TMPDIR has no room. */
 import { dirname } from "node:path";
-import { QuorateError } from "../../base/errors/errors.js";
-import { roomIn } from "../../base/files/free-space.js";
-import { size } from "../../base/files/size-text.js";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { roomIn } from "../../base/files/free-space.ts";
+import { size } from "../../base/files/size-text.ts";
 
 /** etcd allocates the first segment of its WAL, and the next one. */
 export const scratchWalBytes = 2 * 64_000_000;

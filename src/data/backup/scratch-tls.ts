@@ -1,9 +1,9 @@
 /** A throw-away etcd holds all data of the cluster, so other users of this machine must not be able to connect. */
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { makeCa, makeLeaf } from "../../adapters/pki/certificate.js";
-import { keyPem, makeKey, signingKey } from "../../adapters/pki/keys.js";
-import { rootProfile } from "../../adapters/pki/profile.js";
+import { makeCa, makeLeaf } from "../../adapters/pki/certificate.ts";
+import { keyPem, makeKey, signingKey } from "../../adapters/pki/keys.ts";
+import { rootProfile } from "../../adapters/pki/profile.ts";
 
 const yearMs = 365 * 86_400_000;
 

@@ -5,13 +5,13 @@
 import { createPublicKey, sign, verify, type KeyObject } from "node:crypto";
 import { promisify } from "node:util";
 import * as z from "zod/mini";
-import { QuorateError, type ErrorCode } from "../../base/errors/errors.js";
-import { sha256Of } from "../../base/files/digest.js";
-import { jsonIn } from "../../base/files/json.js";
-import type { ReadableVault, Vault } from "../../adapters/vault/vault.js";
-import { wholeOf } from "../../adapters/vault/whole.js";
-import { createNew } from "./fan-out.js";
-import type { Store } from "./store.js";
+import { QuorateError, type ErrorCode } from "../../base/errors/errors.ts";
+import { sha256Of } from "../../base/files/digest.ts";
+import { jsonIn } from "../../base/files/json.ts";
+import type { ReadableVault, Vault } from "../../adapters/vault/vault.ts";
+import { wholeOf } from "../../adapters/vault/whole.ts";
+import { createNew } from "./fan-out.ts";
+import type { Store } from "./store.ts";
 
 /** The newest that is read. A document names it only when a quorate that knows only format 1 would misread it. */
 const format = 2;

@@ -3,15 +3,15 @@ import { createPrivateKey, createPublicKey, generateKeyPairSync, type KeyObject 
 import { existsSync } from "node:fs";
 import { readdir } from "node:fs/promises";
 import { join } from "node:path";
-import { QuorateError } from "../../base/errors/errors.js";
-import { mebibyte, readBounded, whyUnreadable } from "../../base/files/bounded-file.js";
-import { digestOf } from "../../base/files/digest.js";
-import { makeRecordsFolder } from "../../base/files/durable-file.js";
-import { ifThere } from "../../base/files/if-there.js";
-import { makeFolder, writeOnce } from "../../adapters/pki/files.js";
-import { keyPem } from "../../adapters/pki/keys.js";
-import { decodePem } from "../../adapters/pki/supplied-pem.js";
-import type { Keyring, StoreOptions } from "./store.js";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { mebibyte, readBounded, whyUnreadable } from "../../base/files/bounded-file.ts";
+import { digestOf } from "../../base/files/digest.ts";
+import { makeRecordsFolder } from "../../base/files/durable-file.ts";
+import { ifThere } from "../../base/files/if-there.ts";
+import { makeFolder, writeOnce } from "../../adapters/pki/files.ts";
+import { keyPem } from "../../adapters/pki/keys.ts";
+import { decodePem } from "../../adapters/pki/supplied-pem.ts";
+import type { Keyring, StoreOptions } from "./store.ts";
 
 export const signingKeyPath = (stateDir: string): string => join(stateDir, "signing", "key.pem");
 const publicPem = (key: KeyObject): string => key.export({ type: "spki", format: "pem" });

@@ -1,7 +1,7 @@
 /** What a restore or a recovery must know of a database. */
-import { User } from "../../adapters/etcd/proto/auth.js";
-import { withBoltFile, type BoltFile } from "../../adapters/etcd/database/bolt-file.js";
-import { storeState, type StoreState } from "../../adapters/etcd/database/mvcc.js";
+import { User } from "../../adapters/etcd/proto/auth.ts";
+import { withBoltFile, type BoltFile } from "../../adapters/etcd/database/bolt-file.ts";
+import { storeState, type StoreState } from "../../adapters/etcd/database/mvcc.ts";
 
 export interface DatabaseContent extends StoreState {
   /** The cluster's version, such as "3.5.0"; undefined when the database has none. */

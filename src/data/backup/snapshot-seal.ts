@@ -1,13 +1,13 @@
 /** Encrypts a saved snapshot like the backups, if this machine can decrypt it: an emergency cannot wait for a key. */
 import { Writable } from "node:stream";
 import { pipeline } from "node:stream/promises";
-import { checkDigest } from "../../adapters/etcd/snapshot-check.js";
-import type { Seal } from "../../adapters/records/ledger.js";
-import { invariant, QuorateError } from "../../base/errors/errors.js";
-import { classicAmongPostQuantum, type BackupSpec } from "../../cluster-file/backup-spec.js";
-import { ageKeys } from "./age-keys.js";
-import { decrypted, encrypted } from "./age-payload.js";
-import type { Envelope, Keyring, StoreOptions } from "./store.js";
+import { checkDigest } from "../../adapters/etcd/snapshot-check.ts";
+import type { Seal } from "../../adapters/records/ledger.ts";
+import { invariant, QuorateError } from "../../base/errors/errors.ts";
+import { classicAmongPostQuantum, type BackupSpec } from "../../cluster-file/backup-spec.ts";
+import { ageKeys } from "./age-keys.ts";
+import { decrypted, encrypted } from "./age-payload.ts";
+import type { Envelope, Keyring, StoreOptions } from "./store.ts";
 
 /** @returns the reason instead, when the keys at hand do not decrypt it */
 export async function openSeal(settings: BackupSpec, options: StoreOptions): Promise<Seal | string> {

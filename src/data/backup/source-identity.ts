@@ -1,10 +1,10 @@
 /** Which of the answering members can be the source of a backup. Only its answer shows who is behind an endpoint. */
-import { specBehind, type Connection } from "../../cluster-file/connection.js";
-import { platformOfCluster } from "../../platforms/of-cluster.js";
-import { isBeforeRecovery } from "../lineage/compare.js";
-import { identityInStatus } from "../lineage/identity.js";
-import { namePattern } from "./manifest.js";
-import { NoSoundSource, type Answers, type PassedOver, type Source } from "./source.js";
+import { specBehind, type Connection } from "../../cluster-file/connection.ts";
+import { platformOfCluster } from "../../platforms/of-cluster.ts";
+import { isBeforeRecovery } from "../lineage/compare.ts";
+import { identityInStatus } from "../lineage/identity.ts";
+import { namePattern } from "./manifest.ts";
+import { NoSoundSource, type Answers, type PassedOver, type Source } from "./source.ts";
 
 /** The members that a recovery has removed, by the operator's records. */
 export interface Removed {

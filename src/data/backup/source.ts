@@ -1,9 +1,9 @@
 /** Asks the members whether a snapshot can be taken from them. */
-import { byHand, quorate, repeating, withFile, withoutFile } from "../../base/errors/advice.js";
-import type { ListedMember } from "../../cluster-file/spec.js";
-import { QuorateError, type ErrorCode } from "../../base/errors/errors.js";
-import type { Remedy } from "../../base/errors/remedy.js";
-import { asEtcdError, EtcdError, type Member, type MemberStatus } from "../../adapters/etcd/cluster.js";
+import { byHand, quorate, repeating, withFile, withoutFile } from "../../base/errors/advice.ts";
+import type { ListedMember } from "../../cluster-file/spec.ts";
+import { QuorateError, type ErrorCode } from "../../base/errors/errors.ts";
+import type { Remedy } from "../../base/errors/remedy.ts";
+import { asEtcdError, EtcdError, type Member, type MemberStatus } from "../../adapters/etcd/cluster.ts";
 
 export interface Candidate {
   readonly name: string;

@@ -1,12 +1,12 @@
 /** Compares the catalogue with the schedule. Pure; the result is plain JSON. */
-import type { BackupSpec } from "../../cluster-file/backup-spec.js";
-import { goDuration } from "../../cluster-file/quantities.js";
-import { isAfterBreak, isUsable, type Backup, type Catalogue, type Refused } from "./backup.js";
-import type { VaultProblem } from "./failure.js";
-import { rivalProblems, rivalsIn } from "./histories.js";
-import { rowsOf, type BackupRow } from "./rows.js";
-import { periodic, scheduleOf, type Schedule } from "./schedule.js";
-import type { TakenElsewhere } from "./taken-elsewhere.js";
+import type { BackupSpec } from "../../cluster-file/backup-spec.ts";
+import { goDuration } from "../../cluster-file/quantities.ts";
+import { isAfterBreak, isUsable, type Backup, type Catalogue, type Refused } from "./backup.ts";
+import type { VaultProblem } from "./failure.ts";
+import { rivalProblems, rivalsIn } from "./histories.ts";
+import { rowsOf, type BackupRow } from "./rows.ts";
+import { periodic, scheduleOf, type Schedule } from "./schedule.ts";
+import type { TakenElsewhere } from "./taken-elsewhere.ts";
 
 export interface BackupState {
   /** The newest first. */

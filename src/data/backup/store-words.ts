@@ -1,4 +1,4 @@
-import type { StoreOptions } from "./store.js";
+import type { StoreOptions } from "./store.ts";
 
 /** The arguments that give another command the same backup locations and keys. */
 export const storeWords = ({ from = [], signingKey, identities = [], passphraseFile }: StoreOptions): string[] => [

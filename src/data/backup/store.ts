@@ -1,12 +1,12 @@
 /** What backups need of the outside world. Types only. */
 import type { KeyObject } from "node:crypto";
-import type { QuorateError } from "../../base/errors/errors.js";
-import type { BackupSpec } from "../../cluster-file/backup-spec.js";
-import type { Member } from "../../adapters/etcd/cluster.js";
-import type { Secret } from "../../adapters/pki/secret.js";
-import type { Predecessor } from "../../cluster-file/predecessor.js";
-import type { Vault } from "../../adapters/vault/vault.js";
-import type { Manifest } from "./manifest.js";
+import type { QuorateError } from "../../base/errors/errors.ts";
+import type { BackupSpec } from "../../cluster-file/backup-spec.ts";
+import type { Member } from "../../adapters/etcd/cluster.ts";
+import type { Secret } from "../../adapters/pki/secret.ts";
+import type { Predecessor } from "../../cluster-file/predecessor.ts";
+import type { Vault } from "../../adapters/vault/vault.ts";
+import type { Manifest } from "./manifest.ts";
 
 /** The vaults of a cluster, and the keys for what is in them. */
 export interface Store {

@@ -1,9 +1,9 @@
 /** What two manifests show of each other: whether one backup knew the other, and whether its data goes on from it. Pure. */
-import { compareLineage, type Lineage } from "../lineage/compare.js";
-import { evidenceIn, type DataIdentity } from "../lineage/identity.js";
-import type { Backup } from "./backup.js";
-import type { Manifest, SeriesNumbers } from "./manifest.js";
-import { numberOf } from "./names.js";
+import { compareLineage, type Lineage } from "../lineage/compare.ts";
+import { evidenceIn, type DataIdentity } from "../lineage/identity.ts";
+import type { Backup } from "./backup.ts";
+import type { Manifest, SeriesNumbers } from "./manifest.ts";
+import { numberOf } from "./names.ts";
 
 /** What the order and the histories need of a backup. */
 export type Described = Pick<Backup, "name" | "manifest" | "signedBy">;

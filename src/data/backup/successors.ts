@@ -1,8 +1,8 @@
 /** Which of the clusters under one name has the present data. It needs only the manifests, and no record. Pure. */
-import { isStale, type Backup, type Catalogue, type Successors } from "./backup.js";
-import { hasReplaced, maySucceed, namesakesIn, succeeds, wasTakenAt, type Namesake } from "./namesakes.js";
-import { ownAndEarlier, ownAndOthers } from "./owner.js";
-import type { Store, StoreTarget } from "./store.js";
+import { isStale, type Backup, type Catalogue, type Successors } from "./backup.ts";
+import { hasReplaced, maySucceed, namesakesIn, succeeds, wasTakenAt, type Namesake } from "./namesakes.ts";
+import { ownAndEarlier, ownAndOthers } from "./owner.ts";
+import type { Store, StoreTarget } from "./store.ts";
 
 /** As if the cluster did not serve its own history. A cluster file's name has all its IDs, and so has no successor. */
 export function successorsIn(catalogue: Catalogue, { cluster, target, isOfOnePlace }: Store): Successors | undefined {

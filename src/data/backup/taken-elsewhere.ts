@@ -1,5 +1,5 @@
 /** Tells the operator of a backup that a command cannot see. Pure. */
-import { adviceWord } from "../../base/errors/advice.js";
+import { adviceWord } from "../../base/errors/advice.ts";
 
 /** The last backup that this machine has taken of the cluster, in locations that a command does not read. */
 export interface TakenElsewhere {

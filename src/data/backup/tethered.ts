@@ -1,8 +1,8 @@
 /** Runs etcd's programs on this machine so that none outlives quorate. */
 import { spawn } from "node:child_process";
-import { QuorateError } from "../../base/errors/errors.js";
-import { thisArch } from "../../adapters/release/arch.js";
-import { within } from "../../base/time/within.js";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { thisArch } from "../../adapters/release/arch.ts";
+import { within } from "../../base/time/within.ts";
 
 export interface Tethered {
   /** Its exit status, or the error of its start. */

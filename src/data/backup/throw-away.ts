@@ -2,14 +2,14 @@
 import { stat } from "node:fs/promises";
 import { basename, dirname, join } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
-import { onFreePort } from "./free-port.js";
-import { scratchTls } from "./scratch-tls.js";
-import { tethered } from "./tethered.js";
-import type { Member } from "../../adapters/etcd/cluster.js";
-import { openCluster } from "../../adapters/etcd/grpc-cluster.js";
-import { isUnknownVersion } from "../../base/versions/policy.js";
-import { compareVersions } from "../../base/versions/versions.js";
-import { milliseconds } from "../../base/time/monotonic.js";
+import { onFreePort } from "./free-port.ts";
+import { scratchTls } from "./scratch-tls.ts";
+import { tethered } from "./tethered.ts";
+import type { Member } from "../../adapters/etcd/cluster.ts";
+import { openCluster } from "../../adapters/etcd/grpc-cluster.ts";
+import { isUnknownVersion } from "../../base/versions/policy.ts";
+import { compareVersions } from "../../base/versions/versions.ts";
+import { milliseconds } from "../../base/time/monotonic.ts";
 
 /** A port that nobody can listen on. */
 export const nowhere = "https://127.0.0.1:0";

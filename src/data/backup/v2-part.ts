@@ -1,14 +1,14 @@
 /** The keys of the v2 API. etcd's snapshots do not have them, so they are a part of their own. */
 import * as z from "zod/mini";
-import { specBehind, type Connection } from "../../cluster-file/connection.js";
-import type { Spec } from "../../cluster-file/spec.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import { asEtcdError, EtcdError, type Member, type V2Key } from "../../adapters/etcd/cluster.js";
-import { compareVersions } from "../../base/versions/versions.js";
-import type { Backup } from "./backup.js";
-import { readJson } from "./fetch.js";
-import type { Source } from "./source.js";
-import type { Store } from "./store.js";
+import { specBehind, type Connection } from "../../cluster-file/connection.ts";
+import type { Spec } from "../../cluster-file/spec.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { asEtcdError, EtcdError, type Member, type V2Key } from "../../adapters/etcd/cluster.ts";
+import { compareVersions } from "../../base/versions/versions.ts";
+import type { Backup } from "./backup.ts";
+import { readJson } from "./fetch.ts";
+import type { Source } from "./source.ts";
+import type { Store } from "./store.ts";
 
 const key = z.object({
   path: z.string(),

@@ -1,4 +1,4 @@
-import type { Member } from "../../adapters/etcd/cluster.js";
+import type { Member } from "../../adapters/etcd/cluster.ts";
 
 const stallMs = 30_000;
 

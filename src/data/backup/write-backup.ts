@@ -1,23 +1,23 @@
 /** Writes one backup. The manifest comes last: without it, the other objects are not a backup. */
-import { invariant, QuorateError, QuorateErrors } from "../../base/errors/errors.js";
-import { asEtcdError, EtcdError, type Member } from "../../adapters/etcd/cluster.js";
-import type { Pages } from "../../adapters/etcd/database/pages.js";
-import { positionReader, type Position } from "../../adapters/etcd/database/position.js";
-import { checkDigest } from "../../adapters/etcd/snapshot-check.js";
-import { versionOfQuorate } from "../../base/files/package-file.js";
-import type { Chunks, Vault } from "../../adapters/vault/vault.js";
-import { tapped } from "./blocks.js";
-import type { ControlPlaneReading } from "./control-plane-part.js";
-import { asFailure } from "./failure.js";
-import type { Transfer } from "./fetch.js";
-import { countAt, fingerprintAt, type Fingerprint } from "./fingerprint.js";
-import type { BackupContext, Manifest, Part } from "./manifest.js";
-import { folderOf, manifestOf } from "./names.js";
-import { writePart } from "./parts.js";
-import { writeSigned } from "./signed.js";
-import type { Source } from "./source.js";
-import type { Store } from "./store.js";
-import type { V2Reading } from "./v2-part.js";
+import { invariant, QuorateError, QuorateErrors } from "../../base/errors/errors.ts";
+import { asEtcdError, EtcdError, type Member } from "../../adapters/etcd/cluster.ts";
+import type { Pages } from "../../adapters/etcd/database/pages.ts";
+import { positionReader, type Position } from "../../adapters/etcd/database/position.ts";
+import { checkDigest } from "../../adapters/etcd/snapshot-check.ts";
+import { versionOfQuorate } from "../../base/files/package-file.ts";
+import type { Chunks, Vault } from "../../adapters/vault/vault.ts";
+import { tapped } from "./blocks.ts";
+import type { ControlPlaneReading } from "./control-plane-part.ts";
+import { asFailure } from "./failure.ts";
+import type { Transfer } from "./fetch.ts";
+import { countAt, fingerprintAt, type Fingerprint } from "./fingerprint.ts";
+import type { BackupContext, Manifest, Part } from "./manifest.ts";
+import { folderOf, manifestOf } from "./names.ts";
+import { writePart } from "./parts.ts";
+import { writeSigned } from "./signed.ts";
+import type { Source } from "./source.ts";
+import type { Store } from "./store.ts";
+import type { V2Reading } from "./v2-part.ts";
 
 export interface NewBackup
   extends

@@ -1,14 +1,14 @@
 /** Decides what becomes of leaders, locks and other leased keys when a cluster is set back. This module is pure. */
-import type { KeyValue } from "../../adapters/etcd/keys/api.js";
-import { keyText } from "../keys/key-text.js";
+import type { KeyValue } from "../../adapters/etcd/keys/api.ts";
+import { keyText } from "../keys/key-text.ts";
 import {
   definingRoles,
   judgeDefinitions,
   type Definition,
   type DefinitionValue,
   type DefinitionValues,
-} from "./definitions.js";
-import { harmOfOld, isCleared, readingsOf, showsPatroni, type PatroniRole } from "./patroni.js";
+} from "./definitions.ts";
+import { harmOfOld, isCleared, readingsOf, showsPatroni, type PatroniRole } from "./patroni.ts";
 
 export type JudgedKey = Pick<KeyValue, "key" | "lease"> & DefinitionValue;
 

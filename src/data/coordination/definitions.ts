@@ -3,9 +3,9 @@
  * decides which of their values the new data gets. Pure.
  */
 import { isDeepStrictEqual } from "node:util";
-import type { KeyValue } from "../../adapters/etcd/keys/api.js";
-import { keyText } from "../keys/key-text.js";
-import { fieldsOf } from "./patroni.js";
+import type { KeyValue } from "../../adapters/etcd/keys/api.ts";
+import { keyText } from "../keys/key-text.ts";
+import { fieldsOf } from "./patroni.ts";
 
 export const definingRoles = ["config", "initialize"] as const;
 

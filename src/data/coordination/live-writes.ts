@@ -1,7 +1,7 @@
 /** Decides which differences are not written into a running cluster, because of its leaders and locks. Pure. */
-import type { KeyDifference } from "../keys/differences.js";
-import { lockOf, roleIn } from "./coordination.js";
-import { harmOfOld, type PatroniRole } from "./patroni.js";
+import type { KeyDifference } from "../keys/differences.ts";
+import { lockOf, roleIn } from "./coordination.ts";
+import { harmOfOld, type PatroniRole } from "./patroni.ts";
 
 /** A key that differs from the source, and stays as the cluster has it: present or absent. */
 export interface SkippedKey {

@@ -1,14 +1,14 @@
 /** Reads the keys of a database and of a v2 store for `judgeCoordination`, and leaves out what that names. */
-import type { V2Key } from "../../adapters/etcd/cluster.js";
-import { withBoltFile, type BoltFile } from "../../adapters/etcd/database/bolt-file.js";
-import { decoded } from "../../adapters/etcd/database/bolt-tree.js";
-import type { Pair } from "../../adapters/etcd/database/bolt-writer.js";
-import { changesIn, revisionBytes } from "../../adapters/etcd/database/mvcc.js";
-import { scanChanges } from "../../adapters/etcd/database/scan-changes.js";
-import { KeyValue } from "../../adapters/etcd/proto/kv.js";
-import type { V2Node, V2Store } from "../../adapters/etcd/wal/v2-store.js";
-import { keyText, parseKey } from "../keys/key-text.js";
-import { NameTable } from "../keys/name-table.js";
+import type { V2Key } from "../../adapters/etcd/cluster.ts";
+import { withBoltFile, type BoltFile } from "../../adapters/etcd/database/bolt-file.ts";
+import { decoded } from "../../adapters/etcd/database/bolt-tree.ts";
+import type { Pair } from "../../adapters/etcd/database/bolt-writer.ts";
+import { changesIn, revisionBytes } from "../../adapters/etcd/database/mvcc.ts";
+import { scanChanges } from "../../adapters/etcd/database/scan-changes.ts";
+import { KeyValue } from "../../adapters/etcd/proto/kv.ts";
+import type { V2Node, V2Store } from "../../adapters/etcd/wal/v2-store.ts";
+import { keyText, parseKey } from "../keys/key-text.ts";
+import { NameTable } from "../keys/name-table.ts";
 import {
   definitionsIn,
   judgeCoordination,
@@ -17,9 +17,9 @@ import {
   type ExactChoice,
   type JudgedKey,
   type KeysByApi,
-} from "./coordination.js";
-import { changedValue, type DefinitionValues } from "./definitions.js";
-import { mayHaveReadings, readingsOf } from "./patroni.js";
+} from "./coordination.ts";
+import { changedValue, type DefinitionValues } from "./definitions.ts";
+import { mayHaveReadings, readingsOf } from "./patroni.ts";
 
 type V2Entry = Pick<V2Key, "path" | "value">;
 

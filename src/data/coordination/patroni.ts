@@ -1,5 +1,5 @@
-import { jsonIn } from "../../base/files/json.js";
-import { compareAt, viewOf } from "../../adapters/etcd/database/byte-view.js";
+import { jsonIn } from "../../base/files/json.ts";
+import { compareAt, viewOf } from "../../adapters/etcd/database/byte-view.ts";
 
 /**
  * Patroni's keys, and what an old value of each does to a running Patroni. The sources are patroni/ha.py and

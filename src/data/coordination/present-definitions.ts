@@ -1,9 +1,9 @@
 /** Reads Patroni's definitions from a running cluster, and asks whether its history continues the old data. */
-import type { Member } from "../../adapters/etcd/cluster.js";
-import { keyText, parseKey } from "../keys/key-text.js";
-import { compareLineage, reasonText } from "../lineage/compare.js";
-import { anchorDigest, type Anchor, type DataIdentity } from "../lineage/identity.js";
-import { changedValue, type DefinitionName, type DefinitionValues } from "./definitions.js";
+import type { Member } from "../../adapters/etcd/cluster.ts";
+import { keyText, parseKey } from "../keys/key-text.ts";
+import { compareLineage, reasonText } from "../lineage/compare.ts";
+import { anchorDigest, type Anchor, type DataIdentity } from "../lineage/identity.ts";
+import { changedValue, type DefinitionName, type DefinitionValues } from "./definitions.ts";
 
 export type PresentValue = DefinitionValues["present"];
 

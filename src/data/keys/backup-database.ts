@@ -1,14 +1,14 @@
 /** The database of a backup, in a work folder. */
 import { join } from "node:path";
-import { openBoltFile, type BoltFile } from "../../adapters/etcd/database/bolt-file.js";
-import { DamagedDatabase } from "../../adapters/etcd/database/bolt-meta.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import { inWorkFolder } from "../../base/files/work-folder.js";
-import type { Backup } from "../backup/backup.js";
-import { fetchSnapshot, type Transfer } from "../backup/fetch.js";
-import { demandScratchRoom } from "../backup/scratch-room.js";
-import type { Store } from "../backup/store.js";
-import type { OpenDatabase } from "./open-database.js";
+import { openBoltFile, type BoltFile } from "../../adapters/etcd/database/bolt-file.ts";
+import { DamagedDatabase } from "../../adapters/etcd/database/bolt-meta.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { inWorkFolder } from "../../base/files/work-folder.ts";
+import type { Backup } from "../backup/backup.ts";
+import { fetchSnapshot, type Transfer } from "../backup/fetch.ts";
+import { demandScratchRoom } from "../backup/scratch-room.ts";
+import type { Store } from "../backup/store.ts";
+import type { OpenDatabase } from "./open-database.ts";
 
 /** @param work also gets the work folder @throws like `fetchSnapshot`; E_NO_SPACE; the errors of `work` */
 export const withBackupDatabase = <T>(

@@ -1,7 +1,7 @@
-import type { KeyValue } from "../../adapters/etcd/keys/api.js";
-import type { Bytes } from "../../adapters/etcd/keys/bytes.js";
-import { KeptBytes } from "../../base/files/kept-bytes.js";
-import type { KeySet } from "./key-set.js";
+import type { KeyValue } from "../../adapters/etcd/keys/api.ts";
+import type { Bytes } from "../../adapters/etcd/keys/bytes.ts";
+import { KeptBytes } from "../../base/files/kept-bytes.ts";
+import type { KeySet } from "./key-set.ts";
 
 /** A key without its value, which may be a secret. */
 export interface KeyState extends Omit<KeyValue, "key" | "value"> {

@@ -1,6 +1,6 @@
 /** One line of an export of keys, or what is wrong with it. A line is never quoted: it may contain a secret. */
 import * as z from "zod/mini";
-import { jsonIn } from "../../base/files/json.js";
+import { jsonIn } from "../../base/files/json.ts";
 
 const leaseId = z
   .string("a text of 1 to 16 hexadecimal digits")

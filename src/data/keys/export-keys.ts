@@ -1,7 +1,7 @@
-import type { KeyValue } from "../../adapters/etcd/keys/api.js";
-import type { Bytes } from "../../adapters/etcd/keys/bytes.js";
-import { leaseText, type KeySet } from "./key-set.js";
-import { bytesField } from "./key-text.js";
+import type { KeyValue } from "../../adapters/etcd/keys/api.ts";
+import type { Bytes } from "../../adapters/etcd/keys/bytes.ts";
+import { leaseText, type KeySet } from "./key-set.ts";
+import { bytesField } from "./key-text.ts";
 
 const mostBatchKeys = 256;
 const mostBatchBytes = 1 << 20;

@@ -1,9 +1,9 @@
 /** The bytes of an export of keys → its lines. */
 import { isUtf8 } from "node:buffer";
-import { QuorateError } from "../../base/errors/errors.js";
-import { mebibyte } from "../../base/files/bounded-file.js";
-import { asUtf8, isEncrypted, packingOf, peek } from "../../base/files/first-bytes.js";
-import { binary, damagedUtf16, isBinary, notUtf8 } from "../../base/files/user-text.js";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { mebibyte } from "../../base/files/bounded-file.ts";
+import { asUtf8, isEncrypted, packingOf, peek } from "../../base/files/first-bytes.ts";
+import { binary, damagedUtf16, isBinary, notUtf8 } from "../../base/files/user-text.ts";
 
 /** Enough for a value of 20 MiB in which JSON escapes every byte; etcd's default limit is 1.5 MiB. */
 const longestLine = 128 * mebibyte;

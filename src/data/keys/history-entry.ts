@@ -1,4 +1,4 @@
-import type { KeyValue } from "../../adapters/etcd/keys/api.js";
+import type { KeyValue } from "../../adapters/etcd/keys/api.ts";
 
 export type HistoryEntry =
   /** kv: undefined for a deletion. seenAt: when the archive received it, in ISO 8601; etcd records no time. */

@@ -1,8 +1,8 @@
-import { nameOf, type Place } from "../../adapters/etcd/database/key-index.js";
-import { bytesOf } from "../../adapters/etcd/keys/bytes.js";
-import { KeyValue } from "../../adapters/etcd/proto/kv.js";
-import { endedLeaseTtl, type KeySet } from "./key-set.js";
-import type { PlaceIndex } from "./place-index.js";
+import { nameOf, type Place } from "../../adapters/etcd/database/key-index.ts";
+import { bytesOf } from "../../adapters/etcd/keys/bytes.ts";
+import { KeyValue } from "../../adapters/etcd/proto/kv.ts";
+import { endedLeaseTtl, type KeySet } from "./key-set.ts";
+import type { PlaceIndex } from "./place-index.ts";
 
 /** Reads keys from local files, which must stay open. @param leases TTLs in seconds by ID */
 export function indexedKeys(

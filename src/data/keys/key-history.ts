@@ -1,10 +1,10 @@
 /** The changes of one key that a database still has. */
-import type { BoltFile } from "../../adapters/etcd/database/bolt-file.js";
-import { viewOf } from "../../adapters/etcd/database/byte-view.js";
-import { storeState } from "../../adapters/etcd/database/mvcc.js";
-import { scanChanges } from "../../adapters/etcd/database/scan-changes.js";
-import type { HistoryEntry } from "./history-entry.js";
-import type { OpenDatabase } from "./open-database.js";
+import type { BoltFile } from "../../adapters/etcd/database/bolt-file.ts";
+import { viewOf } from "../../adapters/etcd/database/byte-view.ts";
+import { storeState } from "../../adapters/etcd/database/mvcc.ts";
+import { scanChanges } from "../../adapters/etcd/database/scan-changes.ts";
+import type { HistoryEntry } from "./history-entry.ts";
+import type { OpenDatabase } from "./open-database.ts";
 
 /**
  * @param after the last revision that the caller knows

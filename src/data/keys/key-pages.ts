@@ -1,10 +1,10 @@
 /** Reads a range of a running cluster in pages. For each page, etcd counts all keys up to the end of the range. */
 import { setImmediate as nextTurn } from "node:timers/promises";
-import { asEtcdError, EtcdError } from "../../adapters/etcd/cluster.js";
-import type { KeyValue, Kv } from "../../adapters/etcd/keys/api.js";
-import { prefixEnd } from "../../adapters/etcd/keys/bytes.js";
-import { isTooLarge } from "../../adapters/etcd/keys/error-names.js";
-import { commonPrefix } from "./key-selection.js";
+import { asEtcdError, EtcdError } from "../../adapters/etcd/cluster.ts";
+import type { KeyValue, Kv } from "../../adapters/etcd/keys/api.ts";
+import { prefixEnd } from "../../adapters/etcd/keys/bytes.ts";
+import { isTooLarge } from "../../adapters/etcd/keys/error-names.ts";
+import { commonPrefix } from "./key-selection.ts";
 
 /** Pages grow towards this size. */
 const pageBytes = 8 << 20;

@@ -1,7 +1,7 @@
 /** Some keys of a set: those with a prefix or those with exact names, in their own place or below another prefix. */
-import { bytesOf, type Bytes } from "../../adapters/etcd/keys/bytes.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import type { KeySet } from "./key-set.js";
+import { bytesOf, type Bytes } from "../../adapters/etcd/keys/bytes.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import type { KeySet } from "./key-set.ts";
 
 export interface KeySelection {
   /** All selected keys begin with this. */

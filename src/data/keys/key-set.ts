@@ -1,6 +1,6 @@
 /** The keys at one revision: of a backup, of an export, or of a running cluster. */
-import type { KeyValue } from "../../adapters/etcd/keys/api.js";
-import type { Bytes } from "../../adapters/etcd/keys/bytes.js";
+import type { KeyValue } from "../../adapters/etcd/keys/api.ts";
+import type { Bytes } from "../../adapters/etcd/keys/bytes.ts";
 
 /** A snapshot file or a backup, as a command names it. */
 export type KeyOrigin =

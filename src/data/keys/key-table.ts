@@ -1,8 +1,8 @@
 /** What a database has of each key, from one scan. Values stay on the disk. */
-import type { BoltFile } from "../../adapters/etcd/database/bolt-file.js";
-import { viewOf } from "../../adapters/etcd/database/byte-view.js";
-import { scanChanges, type ScannedChange } from "../../adapters/etcd/database/scan-changes.js";
-import { NameTable } from "./name-table.js";
+import type { BoltFile } from "../../adapters/etcd/database/bolt-file.ts";
+import { viewOf } from "../../adapters/etcd/database/byte-view.ts";
+import { scanChanges, type ScannedChange } from "../../adapters/etcd/database/scan-changes.ts";
+import { NameTable } from "./name-table.ts";
 
 export const keyColumn = {
   /** Where the newest encoded KeyValue is, and its bytes; 0 bytes for a deleted key. */

@@ -1,6 +1,6 @@
 /** Keys and values are bytes. These are their forms in a terminal and in JSON. */
 import { isUtf8 } from "node:buffer";
-import { bufferOf } from "../../adapters/etcd/keys/bytes.js";
+import { bufferOf } from "../../adapters/etcd/keys/bytes.ts";
 
 /** A key as one word: spaces, backslashes, control characters and bytes that are not UTF-8 become `\xNN`. */
 export function keyText(key: Uint8Array): string {

@@ -4,17 +4,17 @@
  * the other events of a revision that they have seen.
  */
 import pMap from "p-map";
-import { invariant, QuorateError } from "../../base/errors/errors.js";
-import { asEtcdError, EtcdError, type Member } from "../../adapters/etcd/cluster.js";
-import type { KeyClient, KeyValue } from "../../adapters/etcd/keys/api.js";
-import { etcdErrorName, isTooLarge } from "../../adapters/etcd/keys/error-names.js";
-import { compare, op } from "../../adapters/etcd/keys/txn.js";
-import { lockOf, type ExactChoice } from "../coordination/coordination.js";
-import { keyDifferences, type KeyDifference } from "./differences.js";
-import { comparedPrefix, onlyNamed, readableKey, type KeySelection } from "./key-selection.js";
-import type { KeySet } from "./key-set.js";
-import { keyText } from "./key-text.js";
-import { livingKeys } from "./living-keys.js";
+import { invariant, QuorateError } from "../../base/errors/errors.ts";
+import { asEtcdError, EtcdError, type Member } from "../../adapters/etcd/cluster.ts";
+import type { KeyClient, KeyValue } from "../../adapters/etcd/keys/api.ts";
+import { etcdErrorName, isTooLarge } from "../../adapters/etcd/keys/error-names.ts";
+import { compare, op } from "../../adapters/etcd/keys/txn.ts";
+import { lockOf, type ExactChoice } from "../coordination/coordination.ts";
+import { keyDifferences, type KeyDifference } from "./differences.ts";
+import { comparedPrefix, onlyNamed, readableKey, type KeySelection } from "./key-selection.ts";
+import type { KeySet } from "./key-set.ts";
+import { keyText } from "./key-text.ts";
+import { livingKeys } from "./living-keys.ts";
 
 /** The values are kept out of the plan, because plans are written to journals. */
 export interface KeyWrites extends ExactChoice, KeySelection {

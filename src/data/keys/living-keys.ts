@@ -1,10 +1,10 @@
-import { QuorateError } from "../../base/errors/errors.js";
-import { asEtcdError, type Member } from "../../adapters/etcd/cluster.js";
-import { nameOf } from "../../adapters/etcd/database/key-index.js";
-import type { KeyValue } from "../../adapters/etcd/keys/api.js";
-import { prefixRange, type Bytes } from "../../adapters/etcd/keys/bytes.js";
-import { keyPages } from "./key-pages.js";
-import { endedLeaseTtl, type KeySet } from "./key-set.js";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { asEtcdError, type Member } from "../../adapters/etcd/cluster.ts";
+import { nameOf } from "../../adapters/etcd/database/key-index.ts";
+import type { KeyValue } from "../../adapters/etcd/keys/api.ts";
+import { prefixRange, type Bytes } from "../../adapters/etcd/keys/bytes.ts";
+import { keyPages } from "./key-pages.ts";
+import { endedLeaseTtl, type KeySet } from "./key-set.ts";
 
 /**
  * The keys of a running cluster, read in pages that all have the same revision.

@@ -3,7 +3,7 @@
  * time and memory, and holds no more than 2²⁴ keys.
  */
 import { randomInt } from "node:crypto";
-import { bytesIn, compareAt, copyAt, viewOf } from "../../adapters/etcd/database/byte-view.js";
+import { bytesIn, compareAt, copyAt, viewOf } from "../../adapters/etcd/database/byte-view.ts";
 
 /** A row is its block's number times this, plus its place in the block. Both count words of 8 bytes. */
 const blockBits = 18;

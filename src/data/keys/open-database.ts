@@ -1,4 +1,4 @@
-import type { BoltFile } from "../../adapters/etcd/database/bolt-file.js";
+import type { BoltFile } from "../../adapters/etcd/database/bolt-file.ts";
 
 /** The database of a snapshot or a backup, while it is open. */
 export interface OpenDatabase {

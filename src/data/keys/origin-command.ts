@@ -1,9 +1,9 @@
 /** Advised commands that read keys again from where they came. */
-import { quorate, withBlank } from "../../base/errors/advice.js";
-import type { Command } from "../../base/errors/remedy.js";
-import type { KeyValue } from "../../adapters/etcd/keys/api.js";
-import type { KeyOrigin, KeySet } from "./key-set.js";
-import { keyText } from "./key-text.js";
+import { quorate, withBlank } from "../../base/errors/advice.ts";
+import type { Command } from "../../base/errors/remedy.ts";
+import type { KeyValue } from "../../adapters/etcd/keys/api.ts";
+import type { KeyOrigin, KeySet } from "./key-set.ts";
+import { keyText } from "./key-text.ts";
 
 /** @param origin undefined for the running cluster's own history */
 export function commandOn(origin: KeyOrigin | undefined, ...args: readonly string[]): Command {

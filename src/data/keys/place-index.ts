@@ -1,7 +1,7 @@
 /** Where the value of each key is. A Map of names and objects took three times the time and the memory. */
-import { viewOf } from "../../adapters/etcd/database/byte-view.js";
-import type { Place } from "../../adapters/etcd/database/key-index.js";
-import { NameTable } from "./name-table.js";
+import { viewOf } from "../../adapters/etcd/database/byte-view.ts";
+import type { Place } from "../../adapters/etcd/database/key-index.ts";
+import { NameTable } from "./name-table.ts";
 
 /** A number of 64 bits takes two columns. A key without a file is deleted. */
 const column = { file: 0, position: 1, length: 2, order: 3, version: 4, revision: 5, lease: 7 } as const;

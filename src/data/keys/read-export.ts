@@ -1,15 +1,15 @@
 /** Reads the JSON lines of `exportKeys`. The whole input is checked before any key is used. */
 import { getHeapStatistics } from "node:v8";
-import { QuorateError } from "../../base/errors/errors.js";
-import { nameOf } from "../../adapters/etcd/database/key-index.js";
-import { inWorkFolder } from "../../base/files/work-folder.js";
-import { bytesIn, parseEntry } from "./export-entry.js";
-import { indexedKeys } from "./indexed-keys.js";
-import { hasPrefix } from "./key-selection.js";
-import type { KeySet } from "./key-set.js";
-import { keyText } from "./key-text.js";
-import { PlaceIndex } from "./place-index.js";
-import { Spool } from "./spool.js";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { nameOf } from "../../adapters/etcd/database/key-index.ts";
+import { inWorkFolder } from "../../base/files/work-folder.ts";
+import { bytesIn, parseEntry } from "./export-entry.ts";
+import { indexedKeys } from "./indexed-keys.ts";
+import { hasPrefix } from "./key-selection.ts";
+import type { KeySet } from "./key-set.ts";
+import { keyText } from "./key-text.ts";
+import { PlaceIndex } from "./place-index.ts";
+import { Spool } from "./spool.ts";
 
 /** Estimate of the heap that an import needs for a key, besides its name. Values stay on disk. */
 const bytesPerKey = 256;

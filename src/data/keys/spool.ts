@@ -1,12 +1,12 @@
 /** A temporary file for keys and values, which may not fit into memory. */
 import { closeSync, openSync, unlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import type { Place } from "../../adapters/etcd/database/key-index.js";
-import { readingAhead } from "../../adapters/etcd/database/read-ahead.js";
-import { KeyValue } from "../../adapters/etcd/proto/kv.js";
-import { encode } from "../../adapters/etcd/transport/method.js";
-import { roomIn } from "../../base/files/free-space.js";
-import { noScratchRoom } from "../backup/scratch-room.js";
+import type { Place } from "../../adapters/etcd/database/key-index.ts";
+import { readingAhead } from "../../adapters/etcd/database/read-ahead.ts";
+import { KeyValue } from "../../adapters/etcd/proto/kv.ts";
+import { encode } from "../../adapters/etcd/transport/method.ts";
+import { roomIn } from "../../base/files/free-space.ts";
+import { noScratchRoom } from "../backup/scratch-room.ts";
 
 const mostUnwrittenBytes = 256 * 1_024;
 

@@ -1,14 +1,14 @@
 /** The keys of a database file at one revision. Only the keys that are asked for are indexed. */
-import { decoded } from "../../adapters/etcd/database/bolt-tree.js";
-import { leasesIn } from "../../adapters/etcd/database/leases.js";
-import { storeState } from "../../adapters/etcd/database/mvcc.js";
-import { bytesOf } from "../../adapters/etcd/keys/bytes.js";
-import { KeyValue } from "../../adapters/etcd/proto/kv.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import { endedLeaseTtl, type KeySet } from "./key-set.js";
-import { keyColumn, keyTableOf } from "./key-table.js";
-import type { NameTable } from "./name-table.js";
-import type { OpenDatabase } from "./open-database.js";
+import { decoded } from "../../adapters/etcd/database/bolt-tree.ts";
+import { leasesIn } from "../../adapters/etcd/database/leases.ts";
+import { storeState } from "../../adapters/etcd/database/mvcc.ts";
+import { bytesOf } from "../../adapters/etcd/keys/bytes.ts";
+import { KeyValue } from "../../adapters/etcd/proto/kv.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { endedLeaseTtl, type KeySet } from "./key-set.ts";
+import { keyColumn, keyTableOf } from "./key-table.ts";
+import type { NameTable } from "./name-table.ts";
+import type { OpenDatabase } from "./open-database.ts";
 
 /**
  * @param at the newest revision by default

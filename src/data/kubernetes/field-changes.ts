@@ -1,9 +1,9 @@
 /** Which fields differ between two states of an object. */
 import { isDeepStrictEqual } from "node:util";
-import { decodeObject } from "./decode/decode-object.js";
-import { isList, isObject, stepText, textAt, valueAt, type Json } from "./json.js";
-import type { FieldChange, ObjectChanges } from "./object-changes.js";
-import { maskSecret } from "./secrets.js";
+import { decodeObject } from "./decode/decode-object.ts";
+import { isList, isObject, stepText, textAt, valueAt, type Json } from "./json.ts";
+import type { FieldChange, ObjectChanges } from "./object-changes.ts";
+import { maskSecret } from "./secrets.ts";
 
 /** A value, and what may be shown of it. */
 interface Side {

@@ -1,6 +1,6 @@
 /** JSON as Kubernetes has it: its integers have 64 bits. */
 import { randomUUID } from "node:crypto";
-import { jsonIn } from "../../base/files/json.js";
+import { jsonIn } from "../../base/files/json.ts";
 
 /** Only an integer that a number cannot hold is a bigint. */
 export type Json = null | boolean | number | bigint | string | readonly Json[] | JsonObject;

@@ -1,8 +1,8 @@
-import type { KeyValue } from "../../adapters/etcd/keys/api.js";
-import type { Bytes } from "../../adapters/etcd/keys/bytes.js";
-import type { KeySet } from "../keys/key-set.js";
-import { parseObjectKey, type ObjectKey } from "./object-key.js";
-import { selectedKeys, selectionOf, type ObjectChoice } from "./selection.js";
+import type { KeyValue } from "../../adapters/etcd/keys/api.ts";
+import type { Bytes } from "../../adapters/etcd/keys/bytes.ts";
+import type { KeySet } from "../keys/key-set.ts";
+import { parseObjectKey, type ObjectKey } from "./object-key.ts";
+import { selectedKeys, selectionOf, type ObjectChoice } from "./selection.ts";
 
 export interface ListedObject extends KeyValue {
   readonly object: ObjectKey;

@@ -1,4 +1,4 @@
-import type { Json } from "./json.js";
+import type { Json } from "./json.ts";
 
 export interface FieldChange {
   /** As in `spec.containers[name=web].image`. */

@@ -1,10 +1,10 @@
-import type { Bytes } from "../../adapters/etcd/keys/bytes.js";
-import { keyDifferences, type KeyDifference } from "../keys/differences.js";
-import type { KeySet } from "../keys/key-set.js";
-import { objectChanges } from "./field-changes.js";
-import type { ObjectChanges } from "./object-changes.js";
-import { parseObjectKey, type ObjectKey } from "./object-key.js";
-import { selectedKeys, selectionOf, type ObjectChoice } from "./selection.js";
+import type { Bytes } from "../../adapters/etcd/keys/bytes.ts";
+import { keyDifferences, type KeyDifference } from "../keys/differences.ts";
+import type { KeySet } from "../keys/key-set.ts";
+import { objectChanges } from "./field-changes.ts";
+import type { ObjectChanges } from "./object-changes.ts";
+import { parseObjectKey, type ObjectKey } from "./object-key.ts";
+import { selectedKeys, selectionOf, type ObjectChoice } from "./selection.ts";
 
 export interface ObjectDifference extends KeyDifference, ObjectChanges {
   readonly object: ObjectKey;

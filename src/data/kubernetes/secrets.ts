@@ -1,4 +1,4 @@
-import { objectAt, textAt, type Json, type JsonObject } from "./json.js";
+import { objectAt, textAt, type Json, type JsonObject } from "./json.ts";
 
 /** It is no base64, so the API server refuses a masked Secret. */
 const mask = "[redacted]";

@@ -1,9 +1,9 @@
 /** Chooses objects by their keys, so that no other value has to be read. */
-import type { KeyValue } from "../../adapters/etcd/keys/api.js";
-import { bytesOf, type Bytes } from "../../adapters/etcd/keys/bytes.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import type { KeySet } from "../keys/key-set.js";
-import { parseObjectKey, pluralOf, rootOf, type ObjectKey } from "./object-key.js";
+import type { KeyValue } from "../../adapters/etcd/keys/api.ts";
+import { bytesOf, type Bytes } from "../../adapters/etcd/keys/bytes.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import type { KeySet } from "../keys/key-set.ts";
+import { parseObjectKey, pluralOf, rootOf, type ObjectKey } from "./object-key.ts";
 
 /** All objects by default. */
 export interface ObjectChoice {

@@ -1,10 +1,10 @@
 /** Reads the identity of a member's data through its API. What it does not answer stays unknown. */
-import { ifEtcdFails, type Member } from "../../adapters/etcd/cluster.js";
-import type { KeyValue } from "../../adapters/etcd/keys/api.js";
-import { storedFormOf } from "../kubernetes/decode/stored-form.js";
-import { bytesAt, wireFields } from "../kubernetes/decode/wire.js";
-import { objectAt, parseJson, textAt } from "../kubernetes/json.js";
-import { anchorDigest, type DataIdentity, type KeySample, type KubeSystem } from "./identity.js";
+import { ifEtcdFails, type Member } from "../../adapters/etcd/cluster.ts";
+import type { KeyValue } from "../../adapters/etcd/keys/api.ts";
+import { storedFormOf } from "../kubernetes/decode/stored-form.ts";
+import { bytesAt, wireFields } from "../kubernetes/decode/wire.ts";
+import { objectAt, parseJson, textAt } from "../kubernetes/json.ts";
+import { anchorDigest, type DataIdentity, type KeySample, type KubeSystem } from "./identity.ts";
 
 export const kubeSystemKey = "/registry/namespaces/kube-system";
 export const sampledKeys = 32;

@@ -1,5 +1,5 @@
 /** The one comparison of two identities. Backups, starts and repairs only collect the identities. Pure. */
-import type { Anchor, Checkpoint, DataIdentity, KeySample } from "./identity.js";
+import type { Anchor, Checkpoint, DataIdentity, KeySample } from "./identity.ts";
 
 /**
  * How some data stands to a reference. continues: it has the reference's history. behind: it ends earlier. forked:

@@ -1,7 +1,7 @@
 /** Whose data this is, and which history has made it. Each part can be unknown. Pure. */
 import * as z from "zod/mini";
-import type { MemberStatus } from "../../adapters/etcd/cluster.js";
-import { sha256Of } from "../../base/files/digest.js";
+import type { MemberStatus } from "../../adapters/etcd/cluster.ts";
+import { sha256Of } from "../../base/files/digest.ts";
 
 export interface DataIdentity {
   readonly clusterId?: string | undefined;

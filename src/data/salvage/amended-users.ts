@@ -1,9 +1,9 @@
 /** The latest known users of a restore or a recovery, with the later changes in the records and the cluster file. */
-import type { AuthData } from "../../adapters/etcd/database/auth-data.js";
-import type { UserChanges } from "../../adapters/pki/user-changes.js";
-import type { AuthSpec } from "../../cluster-file/auth-spec.js";
-import { withFileUsers } from "./file-users.js";
-import { changesAfter, isGone, lackingHashes, withChanges, type UsersAge } from "./later-users.js";
+import type { AuthData } from "../../adapters/etcd/database/auth-data.ts";
+import type { UserChanges } from "../../adapters/pki/user-changes.ts";
+import type { AuthSpec } from "../../cluster-file/auth-spec.ts";
+import { withFileUsers } from "./file-users.ts";
+import { changesAfter, isGone, lackingHashes, withChanges, type UsersAge } from "./later-users.ts";
 
 interface LatestUsers {
   readonly data: AuthData;

@@ -1,7 +1,7 @@
 /** Finds the blocks in which a database differs from what it was, so that only these are sent back to its host. */
 import { open } from "node:fs/promises";
 import { crc32 } from "node:zlib";
-import type { ChangedBlocks } from "../../adapters/host/action.js";
+import type { ChangedBlocks } from "../../adapters/host/action.ts";
 
 const blockBytes = 64 << 10;
 const blocksPerRead = 64;

@@ -1,9 +1,9 @@
 /** Replaces the peer URLs in a copy of a member's data, so that an etcd which starts on it can dial no peer. */
-import { withBoltFile } from "../../adapters/etcd/database/bolt-file.js";
-import { patchBoltFile } from "../../adapters/etcd/database/bolt-patch.js";
-import { crc32c } from "../../adapters/etcd/wal/crc32c.js";
-import { bytesAt, fieldsOf, messageOf, numberAt } from "../../adapters/etcd/wal/fields.js";
-import type { RaftSnapshot } from "../../adapters/etcd/wal/raft-snapshot.js";
+import { withBoltFile } from "../../adapters/etcd/database/bolt-file.ts";
+import { patchBoltFile } from "../../adapters/etcd/database/bolt-patch.ts";
+import { crc32c } from "../../adapters/etcd/wal/crc32c.ts";
+import { bytesAt, fieldsOf, messageOf, numberAt } from "../../adapters/etcd/wal/fields.ts";
+import type { RaftSnapshot } from "../../adapters/etcd/wal/raft-snapshot.ts";
 import {
   membershipIn,
   parseV2Store,
@@ -11,9 +11,9 @@ import {
   withMembership,
   type Membership,
   type V2Store,
-} from "../../adapters/etcd/wal/v2-store.js";
-import type { EntryContent } from "../../adapters/etcd/wal/write-log.js";
-import { jsonIn } from "../../base/files/json.js";
+} from "../../adapters/etcd/wal/v2-store.ts";
+import type { EntryContent } from "../../adapters/etcd/wal/write-log.ts";
+import { jsonIn } from "../../base/files/json.ts";
 
 /** etcd dials every member that it learns of. It also rejects a member whose URL is taken, so URLs stay distinct. */
 export function cutOffUrl(url: string): string {

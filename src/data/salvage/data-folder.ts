@@ -1,18 +1,18 @@
 /** Writes the Raft state of a data folder on this machine: its log, its snapshot, and their part of the database. */
 import { mkdir, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import type { ListedMember } from "../../adapters/etcd/cluster.js";
-import { withBoltFile } from "../../adapters/etcd/database/bolt-file.js";
-import { patchBoltFile } from "../../adapters/etcd/database/bolt-patch.js";
-import { writeBoltFile, type Pair } from "../../adapters/etcd/database/bolt-writer.js";
-import { revisionKey } from "../../adapters/etcd/database/mvcc.js";
-import { sortedByKey } from "../../adapters/etcd/database/snapshot-writer.js";
-import type { WalIdentity } from "../../adapters/etcd/wal-identity.js";
-import type { LogPosition } from "../../adapters/etcd/wal/raft-log.js";
-import { snapshotFile, snapshotName, type RaftSnapshot } from "../../adapters/etcd/wal/raft-snapshot.js";
-import type { Membership } from "../../adapters/etcd/wal/v2-store.js";
-import { firstSegment, segmentFrames, type EntryContent } from "../../adapters/etcd/wal/write-log.js";
-import { KeyValue } from "../../adapters/etcd/proto/kv.js";
+import type { ListedMember } from "../../adapters/etcd/cluster.ts";
+import { withBoltFile } from "../../adapters/etcd/database/bolt-file.ts";
+import { patchBoltFile } from "../../adapters/etcd/database/bolt-patch.ts";
+import { writeBoltFile, type Pair } from "../../adapters/etcd/database/bolt-writer.ts";
+import { revisionKey } from "../../adapters/etcd/database/mvcc.ts";
+import { sortedByKey } from "../../adapters/etcd/database/snapshot-writer.ts";
+import type { WalIdentity } from "../../adapters/etcd/wal-identity.ts";
+import type { LogPosition } from "../../adapters/etcd/wal/raft-log.ts";
+import { snapshotFile, snapshotName, type RaftSnapshot } from "../../adapters/etcd/wal/raft-snapshot.ts";
+import type { Membership } from "../../adapters/etcd/wal/v2-store.ts";
+import { firstSegment, segmentFrames, type EntryContent } from "../../adapters/etcd/wal/write-log.ts";
+import { KeyValue } from "../../adapters/etcd/proto/kv.ts";
 
 export const partOf = (data: string, part: "snap" | "wal"): string => join(data, "member", part);
 

@@ -1,9 +1,9 @@
 /** Puts the users and roles of the cluster file over those of a database. Pure. */
-import type { AuthData } from "../../adapters/etcd/database/auth-data.js";
-import { permissionOf } from "../../adapters/etcd/member-auth.js";
-import type { Role, User } from "../../adapters/etcd/proto/auth.js";
-import type { AuthSpec } from "../../cluster-file/auth-spec.js";
-import { parseGrant } from "../../cluster-file/grant.js";
+import type { AuthData } from "../../adapters/etcd/database/auth-data.ts";
+import { permissionOf } from "../../adapters/etcd/member-auth.ts";
+import type { Role, User } from "../../adapters/etcd/proto/auth.ts";
+import type { AuthSpec } from "../../cluster-file/auth-spec.ts";
+import { parseGrant } from "../../cluster-file/grant.ts";
 
 /** A user that `base` has keeps its way to log in. @param hashes of the passwords of the other users */
 export function withFileUsers(base: AuthData, file: AuthSpec, hashes: ReadonlyMap<string, Uint8Array>): AuthData {

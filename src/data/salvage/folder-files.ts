@@ -3,12 +3,12 @@ import { createReadStream } from "node:fs";
 import { copyFile, readdir, readFile, stat } from "node:fs/promises";
 import { basename, dirname, join, resolve } from "node:path";
 import { buffer } from "node:stream/consumers";
-import { readWalIdentity, type WalIdentity } from "../../adapters/etcd/wal-identity.js";
-import type { LogEntry, RaftLog } from "../../adapters/etcd/wal/raft-log.js";
-import { parseSnapshot, type RaftSnapshot } from "../../adapters/etcd/wal/raft-snapshot.js";
-import { readLog, segmentsAmong, segmentsFrom } from "../../adapters/etcd/wal/read-log.js";
-import { readHead } from "../backup/unpack/found-file.js";
-import type { StoredFiles } from "./member-files.js";
+import { readWalIdentity, type WalIdentity } from "../../adapters/etcd/wal-identity.ts";
+import type { LogEntry, RaftLog } from "../../adapters/etcd/wal/raft-log.ts";
+import { parseSnapshot, type RaftSnapshot } from "../../adapters/etcd/wal/raft-snapshot.ts";
+import { readLog, segmentsAmong, segmentsFrom } from "../../adapters/etcd/wal/read-log.ts";
+import { readHead } from "../backup/unpack/found-file.ts";
+import type { StoredFiles } from "./member-files.ts";
 
 export interface FolderFile {
   readonly name: string;

@@ -1,6 +1,6 @@
 /** Where etcd keeps a member's files. */
 import { join } from "node:path";
-import type { HostSpec, PathsSpec } from "../../cluster-file/spec.js";
+import type { HostSpec, PathsSpec } from "../../cluster-file/spec.ts";
 
 /** A member, as far as it is needed to read its files. It may be in no cluster file. */
 export interface DataPlace {

@@ -2,20 +2,20 @@
 import { rename } from "node:fs/promises";
 import { join } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
-import { quorate, repeating, withFile, withoutFile } from "../../base/errors/advice.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import { withBoltFile } from "../../adapters/etcd/database/bolt-file.js";
-import { headBytes, metaIn } from "../../adapters/etcd/database/bolt-meta.js";
-import type { LogEntry } from "../../adapters/etcd/wal/raft-log.js";
-import { storeChangedBy } from "../../adapters/etcd/wal/requests.js";
-import { emptyV2Store, parseV2Store, type V2Store } from "../../adapters/etcd/wal/v2-store.js";
-import { writeEmptyDatabase } from "./data-folder.js";
-import type { MemberFiles } from "./member-files.js";
-import { mendDatabase } from "./mend-database.js";
-import type { SalvageOrder } from "./order.js";
-import { replayV2, replayV3, type Replaying } from "./replay.js";
-import { contentIn, type DatabaseContent } from "../backup/snapshot-content.js";
-import type { Program } from "../backup/throw-away.js";
+import { quorate, repeating, withFile, withoutFile } from "../../base/errors/advice.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { withBoltFile } from "../../adapters/etcd/database/bolt-file.ts";
+import { headBytes, metaIn } from "../../adapters/etcd/database/bolt-meta.ts";
+import type { LogEntry } from "../../adapters/etcd/wal/raft-log.ts";
+import { storeChangedBy } from "../../adapters/etcd/wal/requests.ts";
+import { emptyV2Store, parseV2Store, type V2Store } from "../../adapters/etcd/wal/v2-store.ts";
+import { writeEmptyDatabase } from "./data-folder.ts";
+import type { MemberFiles } from "./member-files.ts";
+import { mendDatabase } from "./mend-database.ts";
+import type { SalvageOrder } from "./order.ts";
+import { replayV2, replayV3, type Replaying } from "./replay.ts";
+import { contentIn, type DatabaseContent } from "../backup/snapshot-content.ts";
+import type { Program } from "../backup/throw-away.ts";
 
 export interface Gathering {
   readonly files: MemberFiles;

@@ -1,14 +1,14 @@
 /** The data of a new member, as if the leader had just sent it a snapshot. So it knows the others by their listed URLs. */
-import type { Member } from "../../adapters/etcd/cluster.js";
-import { withBoltFile } from "../../adapters/etcd/database/bolt-file.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import { inWorkFolder } from "../../base/files/work-folder.js";
-import { databaseIn, makeDataFolder, setAppliedIndex, writeRaftFiles } from "./data-folder.js";
-import { contentOf } from "./gather.js";
-import type { Joining, SalvagedFile } from "./order.js";
-import { filesOf } from "./salvage.js";
-import { saveDatabase } from "./served-database.js";
-import { snapshotAt } from "../../adapters/etcd/wal/raft-snapshot.js";
+import type { Member } from "../../adapters/etcd/cluster.ts";
+import { withBoltFile } from "../../adapters/etcd/database/bolt-file.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { inWorkFolder } from "../../base/files/work-folder.ts";
+import { databaseIn, makeDataFolder, setAppliedIndex, writeRaftFiles } from "./data-folder.ts";
+import { contentOf } from "./gather.ts";
+import type { Joining, SalvagedFile } from "./order.ts";
+import { filesOf } from "./salvage.ts";
+import { saveDatabase } from "./served-database.ts";
+import { snapshotAt } from "../../adapters/etcd/wal/raft-snapshot.ts";
 
 const deadlineMs = 10_000;
 

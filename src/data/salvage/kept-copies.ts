@@ -2,8 +2,8 @@
 import { randomUUID } from "node:crypto";
 import { link, rm } from "node:fs/promises";
 import { join } from "node:path";
-import { workFolder, type WorkFolder } from "../../base/files/work-folder.js";
-import type { DatabaseCopies, RemoteDatabase, SegmentCopies } from "./order.js";
+import { workFolder, type WorkFolder } from "../../base/files/work-folder.ts";
+import type { DatabaseCopies, RemoteDatabase, SegmentCopies } from "./order.ts";
 
 export class KeptCopies implements DatabaseCopies {
   readonly segments: SegmentCopies | undefined;

@@ -4,8 +4,8 @@ import { createReadStream } from "node:fs";
 import { appendFile, statfs, truncate } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { buffer } from "node:stream/consumers";
-import { workFolder, type WorkFolder } from "../../base/files/work-folder.js";
-import type { RemoteSegment, SegmentCopies } from "./order.js";
+import { workFolder, type WorkFolder } from "../../base/files/work-folder.ts";
+import type { RemoteSegment, SegmentCopies } from "./order.ts";
 
 /** So many kept bytes are fetched again and compared. Records have checksums of the whole log before them. */
 const overlapBytes = 4_096;

@@ -1,8 +1,8 @@
 /** Amends the users of a database with those changes by quorate that it lacks. Pure. */
-import type { AuthData } from "../../adapters/etcd/database/auth-data.js";
-import type { User } from "../../adapters/etcd/proto/auth.js";
-import type { UserChange, UserChanges } from "../../adapters/pki/user-changes.js";
-import { withoutUsers } from "./file-users.js";
+import type { AuthData } from "../../adapters/etcd/database/auth-data.ts";
+import type { User } from "../../adapters/etcd/proto/auth.ts";
+import type { UserChange, UserChanges } from "../../adapters/pki/user-changes.ts";
+import { withoutUsers } from "./file-users.ts";
 
 /** When the users were read, for a change whose auth revision is unknown. stopped: from a member that has stopped. */
 export type UsersAge = "now" | "stopped" | { readonly at: number };

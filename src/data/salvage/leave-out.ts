@@ -1,14 +1,14 @@
 /** Takes keys out of a database on this machine. */
 import { rename } from "node:fs/promises";
-import { openBoltFile, type BoltOptions } from "../../adapters/etcd/database/bolt-file.js";
-import { patchBoltFile } from "../../adapters/etcd/database/bolt-patch.js";
-import { revisionKey } from "../../adapters/etcd/database/mvcc.js";
-import { writeDatabase } from "../../adapters/etcd/database/snapshot-writer.js";
-import { KeyValue } from "../../adapters/etcd/proto/kv.js";
-import { changesWithout } from "../coordination/old-data.js";
-import { parseKey } from "../keys/key-text.js";
-import { contentOf } from "./gather.js";
-import { encoded } from "./data-folder.js";
+import { openBoltFile, type BoltOptions } from "../../adapters/etcd/database/bolt-file.ts";
+import { patchBoltFile } from "../../adapters/etcd/database/bolt-patch.ts";
+import { revisionKey } from "../../adapters/etcd/database/mvcc.ts";
+import { writeDatabase } from "../../adapters/etcd/database/snapshot-writer.ts";
+import { KeyValue } from "../../adapters/etcd/proto/kv.ts";
+import { changesWithout } from "../coordination/old-data.ts";
+import { parseKey } from "../keys/key-text.ts";
+import { contentOf } from "./gather.ts";
+import { encoded } from "./data-folder.ts";
 
 /** They all go into the last leaf. */
 const mostDeletions = 200;

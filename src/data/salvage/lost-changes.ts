@@ -1,6 +1,6 @@
 /** Finds in a WAL the changes that were on the pages of a database that cannot be read. Pure. */
-import type { KeyValue } from "../../adapters/etcd/keys/api.js";
-import { isSameValue, type Change, type KeyHistory } from "../undo/history.js";
+import type { KeyValue } from "../../adapters/etcd/keys/api.ts";
+import { isSameValue, type Change, type KeyHistory } from "../undo/history.ts";
 
 /** Changes from revision `after` to revision `before` may be missing; `before` is undefined at the end of the file. */
 export interface Gap {

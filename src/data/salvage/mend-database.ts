@@ -1,20 +1,20 @@
 /** Makes a sound database of one that has lost pages with keys: from its other pages, and from the member's WAL. */
 import { rm } from "node:fs/promises";
-import { openBoltFile, type BoltFile } from "../../adapters/etcd/database/bolt-file.js";
-import { DamagedDatabase } from "../../adapters/etcd/database/bolt-meta.js";
-import type { Pair } from "../../adapters/etcd/database/bolt-writer.js";
-import { revisionKey, storeState } from "../../adapters/etcd/database/mvcc.js";
-import { restrictionsIn } from "../../adapters/etcd/database/restrictions.js";
-import { writeDatabase } from "../../adapters/etcd/database/snapshot-writer.js";
-import { KeyValue } from "../../adapters/etcd/proto/kv.js";
-import type { LogEntry, RaftLog } from "../../adapters/etcd/wal/raft-log.js";
-import { keyText } from "../keys/key-text.js";
-import { defaultRoot } from "../kubernetes/object-key.js";
-import { databaseHistory } from "../undo/stored-history.js";
-import { ValueBudget } from "../undo/value-budget.js";
-import { walHistory } from "../undo/wal-history.js";
-import { lostChanges, type Gap, type LostChange } from "./lost-changes.js";
-import type { Mending } from "./mending.js";
+import { openBoltFile, type BoltFile } from "../../adapters/etcd/database/bolt-file.ts";
+import { DamagedDatabase } from "../../adapters/etcd/database/bolt-meta.ts";
+import type { Pair } from "../../adapters/etcd/database/bolt-writer.ts";
+import { revisionKey, storeState } from "../../adapters/etcd/database/mvcc.ts";
+import { restrictionsIn } from "../../adapters/etcd/database/restrictions.ts";
+import { writeDatabase } from "../../adapters/etcd/database/snapshot-writer.ts";
+import { KeyValue } from "../../adapters/etcd/proto/kv.ts";
+import type { LogEntry, RaftLog } from "../../adapters/etcd/wal/raft-log.ts";
+import { keyText } from "../keys/key-text.ts";
+import { defaultRoot } from "../kubernetes/object-key.ts";
+import { databaseHistory } from "../undo/stored-history.ts";
+import { ValueBudget } from "../undo/value-budget.ts";
+import { walHistory } from "../undo/wal-history.ts";
+import { lostChanges, type Gap, type LostChange } from "./lost-changes.ts";
+import type { Mending } from "./mending.ts";
 
 export type LogReader = (onEntry: (entry: LogEntry) => void) => Promise<RaftLog>;
 

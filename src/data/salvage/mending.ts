@@ -1,5 +1,5 @@
 /** What a mended database has and lacks. Pure. */
-import type { Gap } from "./lost-changes.js";
+import type { Gap } from "./lost-changes.ts";
 
 export interface Mending {
   readonly gaps: readonly Gap[];

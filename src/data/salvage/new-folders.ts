@@ -2,9 +2,9 @@
 import { existsSync, renameSync } from "node:fs";
 import { mkdir, open, readdir, rm } from "node:fs/promises";
 import { basename, join } from "node:path";
-import { QuorateError } from "../../base/errors/errors.js";
-import { syncFolder } from "../../base/files/durable-file.js";
-import { entryPattern, ignoreInGit } from "../../base/files/git-ignore.js";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { syncFolder } from "../../base/files/durable-file.ts";
+import { entryPattern, ignoreInGit } from "../../base/files/git-ignore.ts";
 
 /** @throws QuorateError E_FILE_EXISTS */
 export function demandAbsent(parent: string, names: readonly string[]): void {

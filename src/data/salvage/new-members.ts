@@ -1,8 +1,8 @@
 /** The members of a new cluster, as etcd's flag `--initial-cluster` names them. No name is resolved. */
-import type { ListedMember } from "../../adapters/etcd/cluster.js";
-import { memberIdOf } from "../../adapters/etcd/identity.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import { initialMembers } from "../../cluster-file/flags/initial-cluster.js";
+import type { ListedMember } from "../../adapters/etcd/cluster.ts";
+import { memberIdOf } from "../../adapters/etcd/identity.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { initialMembers } from "../../cluster-file/flags/initial-cluster.ts";
 
 /** A name becomes that of a folder. */
 const namePattern = /^\w[\w.-]{0,199}$/;

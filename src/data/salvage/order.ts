@@ -1,12 +1,12 @@
 /** What is to be made of one member's files, and the result. Types only. */
-import type { ListedMember } from "../../adapters/etcd/cluster.js";
-import type { ChangedBlocks } from "../../adapters/host/action.js";
-import type { Coordination, ExactChoice } from "../coordination/coordination.js";
-import type { UserChanges } from "../../adapters/pki/user-changes.js";
-import type { Amended } from "./amended-users.js";
-import type { AuthData } from "./stored-users.js";
-import type { UserDifference } from "./user-differences.js";
-import type { HostEtcd } from "../../adapters/host/work-copy/actions.js";
+import type { ListedMember } from "../../adapters/etcd/cluster.ts";
+import type { ChangedBlocks } from "../../adapters/host/action.ts";
+import type { Coordination, ExactChoice } from "../coordination/coordination.ts";
+import type { UserChanges } from "../../adapters/pki/user-changes.ts";
+import type { Amended } from "./amended-users.ts";
+import type { AuthData } from "./stored-users.ts";
+import type { UserDifference } from "./user-differences.ts";
+import type { HostEtcd } from "../../adapters/host/work-copy/actions.ts";
 
 /** A member that has been added, and has never started. */
 export interface Joining {

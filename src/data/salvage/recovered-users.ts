@@ -1,13 +1,13 @@
 /** Gives a survivor's database what it has missed of access: removals of users, new passwords, and authentication. */
-import { authBuckets, authRevisionIn } from "../../adapters/etcd/database/auth-data.js";
-import { withBoltFile } from "../../adapters/etcd/database/bolt-file.js";
-import { patchBoltFile } from "../../adapters/etcd/database/bolt-patch.js";
-import { storeState } from "../../adapters/etcd/database/mvcc.js";
-import type { UserChanges } from "../../adapters/pki/user-changes.js";
-import { changesAfter, withChanges } from "./later-users.js";
-import type { NewData, SalvageOrder } from "./order.js";
-import { usersInFile } from "./stored-users.js";
-import { userDifferences } from "./user-differences.js";
+import { authBuckets, authRevisionIn } from "../../adapters/etcd/database/auth-data.ts";
+import { withBoltFile } from "../../adapters/etcd/database/bolt-file.ts";
+import { patchBoltFile } from "../../adapters/etcd/database/bolt-patch.ts";
+import { storeState } from "../../adapters/etcd/database/mvcc.ts";
+import type { UserChanges } from "../../adapters/pki/user-changes.ts";
+import { changesAfter, withChanges } from "./later-users.ts";
+import type { NewData, SalvageOrder } from "./order.ts";
+import { usersInFile } from "./stored-users.ts";
+import { userDifferences } from "./user-differences.ts";
 
 type LaterAccess = Pick<SalvageOrder, "userChanges" | "laterAuth">;
 

@@ -4,13 +4,13 @@
  */
 import { readdir, readFile, rename } from "node:fs/promises";
 import { join } from "node:path";
-import { asAnsweredBy } from "../../adapters/etcd/wal/as-answered.js";
-import { hasRecord, snapshotRecordAt, type AwaitedRecord } from "../../adapters/etcd/wal/awaited-record.js";
-import type { WalIdentity } from "../../adapters/etcd/wal-identity.js";
-import { parseSnapshot, snapshotAt, snapshotsAmong, type RaftSnapshot } from "../../adapters/etcd/wal/raft-snapshot.js";
-import { parseV2Store, type Membership, type V2Store } from "../../adapters/etcd/wal/v2-store.js";
-import type { EntryContent } from "../../adapters/etcd/wal/write-log.js";
-import { cutOffEntry, cutOffMembers, cutOffSnapshot, cutOffUrl } from "./cut-off.js";
+import { asAnsweredBy } from "../../adapters/etcd/wal/as-answered.ts";
+import { hasRecord, snapshotRecordAt, type AwaitedRecord } from "../../adapters/etcd/wal/awaited-record.ts";
+import type { WalIdentity } from "../../adapters/etcd/wal-identity.ts";
+import { parseSnapshot, snapshotAt, snapshotsAmong, type RaftSnapshot } from "../../adapters/etcd/wal/raft-snapshot.ts";
+import { parseV2Store, type Membership, type V2Store } from "../../adapters/etcd/wal/v2-store.ts";
+import type { EntryContent } from "../../adapters/etcd/wal/write-log.ts";
+import { cutOffEntry, cutOffMembers, cutOffSnapshot, cutOffUrl } from "./cut-off.ts";
 import {
   databaseIn,
   makeDataFolder,
@@ -18,8 +18,8 @@ import {
   setDatabaseState,
   writeEmptyDatabase,
   writeRaftFiles,
-} from "./data-folder.js";
-import { nowhere, runUntil, type Program } from "../backup/throw-away.js";
+} from "./data-folder.ts";
+import { nowhere, runUntil, type Program } from "../backup/throw-away.ts";
 
 export interface Replaying {
   readonly program: Program;

@@ -4,16 +4,16 @@
  */
 import { constants } from "node:fs";
 import { copyFile, rename } from "node:fs/promises";
-import type { ListedMember, V2Key } from "../../adapters/etcd/cluster.js";
-import { authBuckets, type AuthState } from "../../adapters/etcd/database/auth-data.js";
-import { patchBoltFile } from "../../adapters/etcd/database/bolt-patch.js";
-import { clusterIdOf } from "../../adapters/etcd/identity.js";
-import { v2StoreOf } from "../../adapters/etcd/v2/store-of-keys.js";
-import { snapshotAt } from "../../adapters/etcd/wal/raft-snapshot.js";
-import type { Membership } from "../../adapters/etcd/wal/v2-store.js";
-import type { Transfer } from "../backup/fetch.js";
-import { databaseIn, makeDataFolder, setDatabaseState, writeRaftFiles, type DatabaseState } from "./data-folder.js";
-import { copyWithout } from "./leave-out.js";
+import type { ListedMember, V2Key } from "../../adapters/etcd/cluster.ts";
+import { authBuckets, type AuthState } from "../../adapters/etcd/database/auth-data.ts";
+import { patchBoltFile } from "../../adapters/etcd/database/bolt-patch.ts";
+import { clusterIdOf } from "../../adapters/etcd/identity.ts";
+import { v2StoreOf } from "../../adapters/etcd/v2/store-of-keys.ts";
+import { snapshotAt } from "../../adapters/etcd/wal/raft-snapshot.ts";
+import type { Membership } from "../../adapters/etcd/wal/v2-store.ts";
+import type { Transfer } from "../backup/fetch.ts";
+import { databaseIn, makeDataFolder, setDatabaseState, writeRaftFiles, type DatabaseState } from "./data-folder.ts";
+import { copyWithout } from "./leave-out.ts";
 
 export interface RestoredCluster extends Pick<DatabaseState, "bumpTo" | "puts"> {
   /** The keys that are left out with their history, as `keyText` writes them. */

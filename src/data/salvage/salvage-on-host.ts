@@ -5,24 +5,24 @@
  */
 import { stat } from "node:fs/promises";
 import { join } from "node:path";
-import { withBoltFile } from "../../adapters/etcd/database/bolt-file.js";
-import type { Host } from "../../adapters/host/host.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import { workFolder } from "../../base/files/work-folder.js";
-import { isUnknownVersion } from "../../base/versions/policy.js";
-import type { MemberSpec } from "../../cluster-file/spec.js";
-import type { Coordination } from "../coordination/coordination.js";
-import { coordinationOfV2, v2KeysIn, v2StoreWithout } from "../coordination/old-data.js";
-import { signsOfPatroni } from "../coordination/patroni.js";
-import { databaseIn, makeDataFolder } from "./data-folder.js";
-import { snapFolder } from "./folders.js";
-import { contentOf, gatherV2Store, programIn, unappliedEntries, type Gathering } from "./gather.js";
-import { MemberFiles } from "./member-files.js";
-import type { DatabaseCopies, Salvaged, SalvageOrder, Workplace } from "./order.js";
-import { hasMissedAccess } from "./recovered-users.js";
-import { writeV3Replay } from "./replay.js";
-import { filesOf, makeAlone } from "./salvage.js";
-import { WorkCopy } from "./work-copy.js";
+import { withBoltFile } from "../../adapters/etcd/database/bolt-file.ts";
+import type { Host } from "../../adapters/host/host.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { workFolder } from "../../base/files/work-folder.ts";
+import { isUnknownVersion } from "../../base/versions/policy.ts";
+import type { MemberSpec } from "../../cluster-file/spec.ts";
+import type { Coordination } from "../coordination/coordination.ts";
+import { coordinationOfV2, v2KeysIn, v2StoreWithout } from "../coordination/old-data.ts";
+import { signsOfPatroni } from "../coordination/patroni.ts";
+import { databaseIn, makeDataFolder } from "./data-folder.ts";
+import { snapFolder } from "./folders.ts";
+import { contentOf, gatherV2Store, programIn, unappliedEntries, type Gathering } from "./gather.ts";
+import { MemberFiles } from "./member-files.ts";
+import type { DatabaseCopies, Salvaged, SalvageOrder, Workplace } from "./order.ts";
+import { hasMissedAccess } from "./recovered-users.ts";
+import { writeV3Replay } from "./replay.ts";
+import { filesOf, makeAlone } from "./salvage.ts";
+import { WorkCopy } from "./work-copy.ts";
 
 export interface HostSalvage {
   readonly host: Host;

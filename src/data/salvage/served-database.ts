@@ -1,10 +1,10 @@
 /** The database of a member that serves. Its file keeps changing, so it is asked for a snapshot. */
 import { stat, truncate } from "node:fs/promises";
-import { EtcdError, type Member } from "../../adapters/etcd/cluster.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import { digestBytes } from "../../base/files/snapshot-digest.js";
-import { writeStream } from "../../base/files/write-stream.js";
-import { watchedSnapshot } from "../backup/watched-snapshot.js";
+import { EtcdError, type Member } from "../../adapters/etcd/cluster.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { digestBytes } from "../../base/files/snapshot-digest.ts";
+import { writeStream } from "../../base/files/write-stream.ts";
+import { watchedSnapshot } from "../backup/watched-snapshot.ts";
 
 /** A snapshot without its digest. @throws QuorateError E_SNAPSHOT */
 export async function saveDatabase(source: Member, to: string): Promise<void> {

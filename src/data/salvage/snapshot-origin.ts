@@ -1,8 +1,8 @@
 /** What a snapshot file shows of the cluster that it is from. */
-import { openBoltFile, withBoltFile } from "../../adapters/etcd/database/bolt-file.js";
-import { storedMember } from "../../adapters/etcd/wal/member-changes.js";
-import type { KeySet } from "../keys/key-set.js";
-import { storedKeys } from "../keys/stored-keys.js";
+import { openBoltFile, withBoltFile } from "../../adapters/etcd/database/bolt-file.ts";
+import { storedMember } from "../../adapters/etcd/wal/member-changes.ts";
+import type { KeySet } from "../keys/key-set.ts";
+import { storedKeys } from "../keys/stored-keys.ts";
 
 /** @throws RangeError for a damaged file */
 export function peerUrlsIn(path: string): string[] {

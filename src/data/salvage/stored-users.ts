@@ -1,16 +1,16 @@
 /** Reads users and roles with the hashes of their passwords, which etcd's API gives only in a snapshot. */
 import { join } from "node:path";
 import { setTimeout } from "node:timers/promises";
-import type { Member } from "../../adapters/etcd/cluster.js";
-import { authDataIn, userBuckets, type AuthData, type AuthState } from "../../adapters/etcd/database/auth-data.js";
-import { withBoltFile } from "../../adapters/etcd/database/bolt-file.js";
-import { storeState, type StoreState } from "../../adapters/etcd/database/mvcc.js";
-import { pagesOf } from "../../adapters/etcd/database/pages.js";
-import { bucketsOf } from "../../adapters/etcd/database/stored-members.js";
-import { ifQuorateError } from "../../base/errors/errors.js";
-import { inWorkFolder } from "../../base/files/work-folder.js";
-import { watchedSnapshot } from "../backup/watched-snapshot.js";
-import type { MemberFiles } from "./member-files.js";
+import type { Member } from "../../adapters/etcd/cluster.ts";
+import { authDataIn, userBuckets, type AuthData, type AuthState } from "../../adapters/etcd/database/auth-data.ts";
+import { withBoltFile } from "../../adapters/etcd/database/bolt-file.ts";
+import { storeState, type StoreState } from "../../adapters/etcd/database/mvcc.ts";
+import { pagesOf } from "../../adapters/etcd/database/pages.ts";
+import { bucketsOf } from "../../adapters/etcd/database/stored-members.ts";
+import { ifQuorateError } from "../../base/errors/errors.ts";
+import { inWorkFolder } from "../../base/files/work-folder.ts";
+import { watchedSnapshot } from "../backup/watched-snapshot.ts";
+import type { MemberFiles } from "./member-files.ts";
 
 export type { AuthData, AuthState };
 

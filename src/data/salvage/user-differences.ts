@@ -1,5 +1,5 @@
 /** How the users and roles of two databases differ. It shows no hash. Pure. */
-import type { Role, User } from "../../adapters/etcd/proto/auth.js";
+import type { Role, User } from "../../adapters/etcd/proto/auth.ts";
 
 export interface UserDifference {
   readonly kind: "user" | "role";

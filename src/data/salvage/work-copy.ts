@@ -2,16 +2,16 @@
 import { createHash, randomBytes } from "node:crypto";
 import { open, readdir, rm, stat } from "node:fs/promises";
 import { join, posix } from "node:path";
-import { readAt } from "../../adapters/etcd/database/bolt-file.js";
-import { headBytes, metaIn } from "../../adapters/etcd/database/bolt-meta.js";
-import { writeOutline } from "../../adapters/etcd/database/outline.js";
-import type { Host, HostAction } from "../../adapters/host/host.js";
-import { hasNoMatch, partsOf } from "../../adapters/host/read-parts.js";
-import { digestOf } from "../../adapters/release/digest.js";
-import { databaseIn, partOf } from "./data-folder.js";
-import type { Workplace } from "./order.js";
-import type { Replay } from "./replay.js";
-import { throwAwayFlags } from "../backup/throw-away.js";
+import { readAt } from "../../adapters/etcd/database/bolt-file.ts";
+import { headBytes, metaIn } from "../../adapters/etcd/database/bolt-meta.ts";
+import { writeOutline } from "../../adapters/etcd/database/outline.ts";
+import type { Host, HostAction } from "../../adapters/host/host.ts";
+import { hasNoMatch, partsOf } from "../../adapters/host/read-parts.ts";
+import { digestOf } from "../../adapters/release/digest.ts";
+import { databaseIn, partOf } from "./data-folder.ts";
+import type { Workplace } from "./order.ts";
+import type { Replay } from "./replay.ts";
+import { throwAwayFlags } from "../backup/throw-away.ts";
 
 /** Every method throws QuorateError E_HOST_*, and RangeError for damage in the outline. */
 export class WorkCopy {

@@ -1,17 +1,17 @@
 /** The deletions that all sources together show, the values that undo them, and the choice among them. Pure. */
-import { keyText } from "../keys/key-text.js";
-import { hasReturned, idOf, isUndone, isWritten, type FoundDeletion, type Removal } from "./deletion.js";
-import type { Deletion } from "./deletion-report.js";
-import { findDeletions, type Timeline } from "./find-deletions.js";
-import { isSameValue, stateAfter, type Doubt, type HistorySource, type KeyHistory, type Value } from "./history.js";
-import { joinHistories } from "./join-histories.js";
-import { mergeDeletions } from "./merge-deletions.js";
+import { keyText } from "../keys/key-text.ts";
+import { hasReturned, idOf, isUndone, isWritten, type FoundDeletion, type Removal } from "./deletion.ts";
+import type { Deletion } from "./deletion-report.ts";
+import { findDeletions, type Timeline } from "./find-deletions.ts";
+import { isSameValue, stateAfter, type Doubt, type HistorySource, type KeyHistory, type Value } from "./history.ts";
+import { joinHistories } from "./join-histories.ts";
+import { mergeDeletions } from "./merge-deletions.ts";
 import {
   findNamespaceDeletions,
   hasHiddenBeginning,
   objectTimeline,
   type NamespacePlace,
-} from "./namespace-deletions.js";
+} from "./namespace-deletions.ts";
 
 export interface Candidate {
   readonly deletion: Deletion;

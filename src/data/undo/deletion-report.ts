@@ -1,4 +1,4 @@
-import type { HistorySource } from "./history.js";
+import type { HistorySource } from "./history.ts";
 
 /** A deletion, without values. Keys are as `keyText` gives them. */
 export interface Deletion {

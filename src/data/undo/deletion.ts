@@ -1,5 +1,5 @@
 /** A deletion that may be undone, as one history or several show it. */
-import { isSameValue, type KeyHistory, type KeyRange, type Value } from "./history.js";
+import { isSameValue, type KeyHistory, type KeyRange, type Value } from "./history.ts";
 
 export interface Removal {
   /** From just before the deletion; undefined when only the name of the key is known. */

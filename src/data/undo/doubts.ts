@@ -1,7 +1,7 @@
 /** Whether the undoing of deletions is known to be whole. Pure. */
-import { count } from "../../base/errors/count.js";
-import { keyText } from "../keys/key-text.js";
-import type { Candidate } from "./candidates.js";
+import { count } from "../../base/errors/count.ts";
+import { keyText } from "../keys/key-text.ts";
+import type { Candidate } from "./candidates.ts";
 
 /**
  * A doubt about a key does not count where a later deletion gives its value.

@@ -1,6 +1,6 @@
 /** Finds the deletions in a history. etcd records neither clients nor times, so only order and distance group them. */
-import type { FoundDeletion, Removal } from "./deletion.js";
-import { applyStep, type Change, type KeyHistory, type Step, type Value } from "./history.js";
+import type { FoundDeletion, Removal } from "./deletion.ts";
+import { applyStep, type Change, type KeyHistory, type Step, type Value } from "./history.ts";
 
 export interface Timeline {
   readonly unit: KeyHistory["unit"];

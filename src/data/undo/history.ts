@@ -1,6 +1,6 @@
 /** What one source knows about some keys over time. Keys are named with one character per byte. */
-import type { KeyValue } from "../../adapters/etcd/keys/api.js";
-import type { KeyOrigin } from "../keys/key-set.js";
+import type { KeyValue } from "../../adapters/etcd/keys/api.ts";
+import type { KeyOrigin } from "../keys/key-set.ts";
 
 export interface HistorySource {
   /** history: etcd's own, up to the last compaction. wal: a member's write-ahead log. */

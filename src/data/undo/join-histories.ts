@@ -1,5 +1,5 @@
 /** Makes one line of steps from the histories that count in revisions. Pure. */
-import { stateAfter, type Change, type KeyHistory, type Step } from "./history.js";
+import { stateAfter, type Change, type KeyHistory, type Step } from "./history.ts";
 
 /** Each history is followed until one begins that reaches further, or as far and comes first in the list. */
 export function joinHistories(histories: readonly KeyHistory[]): Step[] {

@@ -1,15 +1,15 @@
 /** Reads the WAL of the member that reaches furthest back, and another one where that has a flaw. */
 import { join } from "node:path";
-import { readWalIdentity } from "../../adapters/etcd/wal-identity.js";
-import { segmentsAmong } from "../../adapters/etcd/wal/read-log.js";
-import type { Host } from "../../adapters/host/host.js";
-import { filesIn } from "../../adapters/host/stream-file.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import { logFolder, type DataPlace } from "../salvage/folders.js";
-import { MemberFiles } from "../salvage/member-files.js";
-import type { KeyHistory } from "./history.js";
-import { asUnread } from "./value-budget.js";
-import { walHistory, type WalReading } from "./wal-history.js";
+import { readWalIdentity } from "../../adapters/etcd/wal-identity.ts";
+import { segmentsAmong } from "../../adapters/etcd/wal/read-log.ts";
+import type { Host } from "../../adapters/host/host.ts";
+import { filesIn } from "../../adapters/host/stream-file.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { logFolder, type DataPlace } from "../salvage/folders.ts";
+import { MemberFiles } from "../salvage/member-files.ts";
+import type { KeyHistory } from "./history.ts";
+import { asUnread } from "./value-budget.ts";
+import { walHistory, type WalReading } from "./wal-history.ts";
 
 export interface MemberPlace {
   readonly host: Host;

@@ -2,8 +2,8 @@
  * Joins the deletions in a WAL that has no revisions with those of the other sources, and so chooses each key's value.
  * They are told to be the same by what they delete. Pure, apart from changing the deletions that it is given.
  */
-import type { FoundDeletion, Removal } from "./deletion.js";
-import { isInRange, isSameValue, type Value } from "./history.js";
+import type { FoundDeletion, Removal } from "./deletion.ts";
+import { isInRange, isSameValue, type Value } from "./history.ts";
 
 /**
  * @param logged like `exact`, the oldest first

@@ -1,11 +1,11 @@
 /** Finds the deletions of a namespace of Kubernetes. Each begins where the Namespace gets its `deletionTimestamp`. */
-import { decodeObject } from "../kubernetes/decode/decode-object.js";
-import { editedValue, type Edit } from "../kubernetes/decode/edit-value.js";
-import { listAt, textAt, type JsonObject } from "../kubernetes/json.js";
-import { parseObjectKey } from "../kubernetes/object-key.js";
-import type { FoundDeletion, Removal } from "./deletion.js";
-import { mayBeOld, type Timeline } from "./find-deletions.js";
-import { applyStep, type Change, type Step, type Subject, type Value } from "./history.js";
+import { decodeObject } from "../kubernetes/decode/decode-object.ts";
+import { editedValue, type Edit } from "../kubernetes/decode/edit-value.ts";
+import { listAt, textAt, type JsonObject } from "../kubernetes/json.ts";
+import { parseObjectKey } from "../kubernetes/object-key.ts";
+import type { FoundDeletion, Removal } from "./deletion.ts";
+import { mayBeOld, type Timeline } from "./find-deletions.ts";
+import { applyStep, type Change, type Step, type Subject, type Value } from "./history.ts";
 
 export interface NamespacePlace {
   readonly root: string;

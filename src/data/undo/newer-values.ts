@@ -1,10 +1,10 @@
 /** Looks in etcd's history for a deleted value that is newer than a backup. */
-import { asEtcdError, type Member } from "../../adapters/etcd/cluster.js";
-import { nameOf } from "../../adapters/etcd/database/key-index.js";
-import { CompactedError, type KeyClient } from "../../adapters/etcd/keys/api.js";
-import { prefixRange } from "../../adapters/etcd/keys/bytes.js";
-import { WatchCreateRequest_FilterType } from "../../adapters/etcd/proto/rpc.js";
-import type { Subject } from "./history.js";
+import { asEtcdError, type Member } from "../../adapters/etcd/cluster.ts";
+import { nameOf } from "../../adapters/etcd/database/key-index.ts";
+import { CompactedError, type KeyClient } from "../../adapters/etcd/keys/api.ts";
+import { prefixRange } from "../../adapters/etcd/keys/bytes.ts";
+import { WatchCreateRequest_FilterType } from "../../adapters/etcd/proto/rpc.ts";
+import type { Subject } from "./history.ts";
 
 /** etcd does not say when a watch has caught up, and one that is far behind slows its clients. */
 const waitMs = 1_500;

@@ -1,6 +1,6 @@
 /** Finds the losses of values that are no deletions: keys that were overwritten, or that ended with their lease. Pure. */
-import { nearby } from "./find-deletions.js";
-import { applyStep, isSameValue, type KeyHistory, type Value } from "./history.js";
+import { nearby } from "./find-deletions.ts";
+import { applyStep, isSameValue, type KeyHistory, type Value } from "./history.ts";
 
 export interface Loss {
   readonly kind: "overwritten" | "lease-ended";

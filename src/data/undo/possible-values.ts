@@ -1,11 +1,11 @@
 /** The keys whose last value is open: as lines for a file, and as what a plan may show of them. Pure. */
 import { isUtf8 } from "node:buffer";
-import { bytesField, keyText } from "../keys/key-text.js";
-import { decodeObject } from "../kubernetes/decode/decode-object.js";
-import { objectChanges } from "../kubernetes/field-changes.js";
-import type { Candidate } from "./candidates.js";
-import type { OpenKey } from "./deletion-report.js";
-import type { Value } from "./history.js";
+import { bytesField, keyText } from "../keys/key-text.ts";
+import { decodeObject } from "../kubernetes/decode/decode-object.ts";
+import { objectChanges } from "../kubernetes/field-changes.ts";
+import type { Candidate } from "./candidates.ts";
+import type { OpenKey } from "./deletion-report.ts";
+import type { Value } from "./history.ts";
 
 const excerptLength = 40;
 const leadLength = 10;

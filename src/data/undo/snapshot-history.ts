@@ -1,16 +1,16 @@
 /** The history of some keys in a snapshot file, and in a backup with its archive. */
-import { storeState, type StoreState } from "../../adapters/etcd/database/mvcc.js";
-import { restrictionsIn, type Restrictions } from "../../adapters/etcd/database/restrictions.js";
-import { readChain } from "../archive/chain.js";
-import type { Backup } from "../backup/backup.js";
-import type { Transfer } from "../backup/fetch.js";
-import type { Store } from "../backup/store.js";
-import { readInPlace } from "../backup/unpack/read-in-place.js";
-import { withBackupDatabase } from "../keys/backup-database.js";
-import type { OpenDatabase } from "../keys/open-database.js";
-import type { HistorySource, KeyHistory } from "./history.js";
-import { archiveHistory, databaseHistory, type HistoryReading } from "./stored-history.js";
-import { asUnread } from "./value-budget.js";
+import { storeState, type StoreState } from "../../adapters/etcd/database/mvcc.ts";
+import { restrictionsIn, type Restrictions } from "../../adapters/etcd/database/restrictions.ts";
+import { readChain } from "../archive/chain.ts";
+import type { Backup } from "../backup/backup.ts";
+import type { Transfer } from "../backup/fetch.ts";
+import type { Store } from "../backup/store.ts";
+import { readInPlace } from "../backup/unpack/read-in-place.ts";
+import { withBackupDatabase } from "../keys/backup-database.ts";
+import type { OpenDatabase } from "../keys/open-database.ts";
+import type { HistorySource, KeyHistory } from "./history.ts";
+import { archiveHistory, databaseHistory, type HistoryReading } from "./stored-history.ts";
+import { asUnread } from "./value-budget.ts";
 
 export interface SnapshotHistory {
   readonly history: KeyHistory;

@@ -1,17 +1,17 @@
 /** The history of some keys in a database, and in the archive that follows a backup. */
-import type { BoltFile } from "../../adapters/etcd/database/bolt-file.js";
-import { viewOf } from "../../adapters/etcd/database/byte-view.js";
-import { nameOf } from "../../adapters/etcd/database/key-index.js";
-import { leasesIn } from "../../adapters/etcd/database/leases.js";
-import { storeState } from "../../adapters/etcd/database/mvcc.js";
-import { scanChanges } from "../../adapters/etcd/database/scan-changes.js";
-import { Event_EventType, type KeyValue } from "../../adapters/etcd/proto/kv.js";
-import type { Chain } from "../archive/chain.js";
-import { contentsIn } from "../archive/contents.js";
-import { stopIfAborted } from "../backup/failure.js";
-import type { Store } from "../backup/store.js";
-import { stateAfter, type Change, type HistorySource, type KeyHistory, type Step, type Subject } from "./history.js";
-import type { ValueBudget } from "./value-budget.js";
+import type { BoltFile } from "../../adapters/etcd/database/bolt-file.ts";
+import { viewOf } from "../../adapters/etcd/database/byte-view.ts";
+import { nameOf } from "../../adapters/etcd/database/key-index.ts";
+import { leasesIn } from "../../adapters/etcd/database/leases.ts";
+import { storeState } from "../../adapters/etcd/database/mvcc.ts";
+import { scanChanges } from "../../adapters/etcd/database/scan-changes.ts";
+import { Event_EventType, type KeyValue } from "../../adapters/etcd/proto/kv.ts";
+import type { Chain } from "../archive/chain.ts";
+import { contentsIn } from "../archive/contents.ts";
+import { stopIfAborted } from "../backup/failure.ts";
+import type { Store } from "../backup/store.ts";
+import { stateAfter, type Change, type HistorySource, type KeyHistory, type Step, type Subject } from "./history.ts";
+import type { ValueBudget } from "./value-budget.ts";
 
 export interface HistoryReading {
   readonly subject: Subject;

@@ -1,10 +1,10 @@
 /** The values that undo deletions, as the keys that a restore reads. */
-import { nameOf } from "../../adapters/etcd/database/key-index.js";
-import type { KeyValue } from "../../adapters/etcd/keys/api.js";
-import { bytesOf } from "../../adapters/etcd/keys/bytes.js";
-import { endedLeaseTtl, type KeySet } from "../keys/key-set.js";
-import type { Candidate } from "./candidates.js";
-import type { KeyHistory } from "./history.js";
+import { nameOf } from "../../adapters/etcd/database/key-index.ts";
+import type { KeyValue } from "../../adapters/etcd/keys/api.ts";
+import { bytesOf } from "../../adapters/etcd/keys/bytes.ts";
+import { endedLeaseTtl, type KeySet } from "../keys/key-set.ts";
+import type { Candidate } from "./candidates.ts";
+import type { KeyHistory } from "./history.ts";
 
 /**
  * @param chosen the newest first, whose values win

@@ -1,7 +1,7 @@
-import type { KeyValue } from "../../adapters/etcd/keys/api.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import { asFailure } from "../backup/failure.js";
-import { KeptBytes } from "../../base/files/kept-bytes.js";
+import type { KeyValue } from "../../adapters/etcd/keys/api.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { asFailure } from "../backup/failure.ts";
+import { KeptBytes } from "../../base/files/kept-bytes.ts";
 
 const mostBytes = 2 ** 30;
 /** What the objects of one change take beside its key and value. */

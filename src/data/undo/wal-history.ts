@@ -2,11 +2,11 @@
  * The history of some keys in the WAL of one member, from its committed entries. The WAL is read twice, because the
  * alarms, leases and rights at its beginning follow from the database and from all later entries.
  */
-import { keyRequestIn } from "../../adapters/etcd/wal/key-requests.js";
-import { stopIfAborted } from "../backup/failure.js";
-import { isSameValue, stateAfter, type KeyHistory, type Step } from "./history.js";
-import { outlineOf, type LogReader, type Outline } from "./replay/outline.js";
-import { WalReplay, type Replaying } from "./replay/wal-replay.js";
+import { keyRequestIn } from "../../adapters/etcd/wal/key-requests.ts";
+import { stopIfAborted } from "../backup/failure.ts";
+import { isSameValue, stateAfter, type KeyHistory, type Step } from "./history.ts";
+import { outlineOf, type LogReader, type Outline } from "./replay/outline.ts";
+import { WalReplay, type Replaying } from "./replay/wal-replay.ts";
 
 export interface WalReading extends Replaying {
   /** The term of the last entry of `live`; unknown before etcd 3.5. */

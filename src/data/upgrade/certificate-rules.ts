@@ -1,15 +1,15 @@
 /** What a version of etcd rejects in the members' certificates. Most rules come with the Go of its official build. */
 import type { X509Certificate } from "node:crypto";
-import { weakSignaturesOf } from "../../adapters/pki/certificate-problems.js";
-import { leafIn, readableCertificates } from "../../adapters/pki/leaf-certificate.js";
-import { fingerprintsOf } from "../../adapters/pki/pem.js";
-import { canDial } from "../../base/tls/can-dial.js";
-import { unreadCrlForm } from "../../base/tls/crl-form.js";
-import { clientSide, memberSide } from "../../base/tls/side.js";
-import type { Range } from "../../base/versions/known-hazards.js";
-import { within } from "../../base/versions/versions.js";
-import { addressIn } from "../../cluster-file/any-address.js";
-import type { CertificateFault, MemberTls } from "./member-tls.js";
+import { weakSignaturesOf } from "../../adapters/pki/certificate-problems.ts";
+import { leafIn, readableCertificates } from "../../adapters/pki/leaf-certificate.ts";
+import { fingerprintsOf } from "../../adapters/pki/pem.ts";
+import { canDial } from "../../base/tls/can-dial.ts";
+import { unreadCrlForm } from "../../base/tls/crl-form.ts";
+import { clientSide, memberSide } from "../../base/tls/side.ts";
+import type { Range } from "../../base/versions/known-hazards.ts";
+import { within } from "../../base/versions/versions.ts";
+import { addressIn } from "../../cluster-file/any-address.ts";
+import type { CertificateFault, MemberTls } from "./member-tls.ts";
 
 type Flaw = Pick<CertificateFault, "reason" | "mend">;
 

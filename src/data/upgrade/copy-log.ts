@@ -1,18 +1,18 @@
 /** Writes a member's WAL again, from one Raft snapshot on, with the peer URLs cut off. */
 import { closeSync, openSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import type { WalIdentity } from "../../adapters/etcd/wal-identity.js";
-import { fieldsOf } from "../../adapters/etcd/wal/fields.js";
-import type { LogEntry, RaftLog } from "../../adapters/etcd/wal/raft-log.js";
-import type { RaftSnapshot } from "../../adapters/etcd/wal/raft-snapshot.js";
-import { storeChangedBy } from "../../adapters/etcd/wal/requests.js";
-import { firstSegment, Segment } from "../../adapters/etcd/wal/write-log.js";
-import { cutOffEntry, isCutOffEntry } from "../salvage/cut-off.js";
-import { partOf } from "../salvage/data-folder.js";
-import type { StoredFiles } from "../salvage/member-files.js";
-import { roomIn } from "../../base/files/free-space.js";
-import { noScratchRoom } from "../backup/scratch-room.js";
-import { copyOfMember } from "./room.js";
+import type { WalIdentity } from "../../adapters/etcd/wal-identity.ts";
+import { fieldsOf } from "../../adapters/etcd/wal/fields.ts";
+import type { LogEntry, RaftLog } from "../../adapters/etcd/wal/raft-log.ts";
+import type { RaftSnapshot } from "../../adapters/etcd/wal/raft-snapshot.ts";
+import { storeChangedBy } from "../../adapters/etcd/wal/requests.ts";
+import { firstSegment, Segment } from "../../adapters/etcd/wal/write-log.ts";
+import { cutOffEntry, isCutOffEntry } from "../salvage/cut-off.ts";
+import { partOf } from "../salvage/data-folder.ts";
+import type { StoredFiles } from "../salvage/member-files.ts";
+import { roomIn } from "../../base/files/free-space.ts";
+import { noScratchRoom } from "../backup/scratch-room.ts";
+import { copyOfMember } from "./room.ts";
 
 export interface LogCopying {
   readonly files: Pick<StoredFiles, "readLog">;

@@ -4,29 +4,29 @@
  */
 import { rm, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
-import type { ListedMember } from "../../adapters/etcd/cluster.js";
-import { withBoltFile } from "../../adapters/etcd/database/bolt-file.js";
-import { authIn } from "../../adapters/etcd/database/stored-auth.js";
-import type { WalIdentity } from "../../adapters/etcd/wal-identity.js";
-import { storedMember } from "../../adapters/etcd/wal/member-changes.js";
-import type { RaftLog } from "../../adapters/etcd/wal/raft-log.js";
+import type { ListedMember } from "../../adapters/etcd/cluster.ts";
+import { withBoltFile } from "../../adapters/etcd/database/bolt-file.ts";
+import { authIn } from "../../adapters/etcd/database/stored-auth.ts";
+import type { WalIdentity } from "../../adapters/etcd/wal-identity.ts";
+import { storedMember } from "../../adapters/etcd/wal/member-changes.ts";
+import type { RaftLog } from "../../adapters/etcd/wal/raft-log.ts";
 import {
   snapshotFile,
   snapshotName,
   snapshotsAmong,
   type RaftSnapshot,
-} from "../../adapters/etcd/wal/raft-snapshot.js";
-import { v2ContentOf } from "../../adapters/etcd/wal/v2-content.js";
-import { emptyV2Store, parseV2Store, v2StoreJson, withMembership } from "../../adapters/etcd/wal/v2-store.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import { cutOffDatabase, cutOffSnapshot } from "../salvage/cut-off.js";
-import { databaseIn, makeDataFolder, partOf, writeRaftFiles } from "../salvage/data-folder.js";
-import { contentOf, copyAtRest } from "../salvage/gather.js";
-import type { MemberFiles, StoredFiles } from "../salvage/member-files.js";
-import { copyLog } from "./copy-log.js";
-import type { StoredDatabase, StoredLog } from "./member-data.js";
-import { demandScratchRoom } from "../backup/scratch-room.js";
-import { copyOfMember } from "./room.js";
+} from "../../adapters/etcd/wal/raft-snapshot.ts";
+import { v2ContentOf } from "../../adapters/etcd/wal/v2-content.ts";
+import { emptyV2Store, parseV2Store, v2StoreJson, withMembership } from "../../adapters/etcd/wal/v2-store.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { cutOffDatabase, cutOffSnapshot } from "../salvage/cut-off.ts";
+import { databaseIn, makeDataFolder, partOf, writeRaftFiles } from "../salvage/data-folder.ts";
+import { contentOf, copyAtRest } from "../salvage/gather.ts";
+import type { MemberFiles, StoredFiles } from "../salvage/member-files.ts";
+import { copyLog } from "./copy-log.ts";
+import type { StoredDatabase, StoredLog } from "./member-data.ts";
+import { demandScratchRoom } from "../backup/scratch-room.ts";
+import { copyOfMember } from "./room.ts";
 
 type CopiedFiles = StoredFiles & Pick<MemberFiles, "readHead">;
 

@@ -1,6 +1,6 @@
 /** What a copy of a member's data shows about an upgrade. Types only. */
-import type { ListedMember } from "../../adapters/etcd/cluster.js";
-import type { V2Content } from "../../adapters/etcd/wal/v2-content.js";
+import type { ListedMember } from "../../adapters/etcd/cluster.ts";
+import type { V2Content } from "../../adapters/etcd/wal/v2-content.ts";
 
 export interface StoredDatabase {
   readonly members: readonly ListedMember[];

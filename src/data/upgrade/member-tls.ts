@@ -1,5 +1,5 @@
 /** A member's certificates, and what another version of etcd makes of them. Types only. */
-import type { Password } from "../../cluster-file/login.js";
+import type { Password } from "../../cluster-file/login.ts";
 
 export interface MemberTls {
   readonly name: string;

@@ -1,5 +1,5 @@
 /** Reads from the logs of throw-away etcds whether they have connected to each other. Pure. */
-import type { PeerTrial } from "./member-tls.js";
+import type { PeerTrial } from "./member-tls.ts";
 
 export interface PeerLog {
   /** The member whose certificates it has. */

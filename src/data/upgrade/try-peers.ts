@@ -7,16 +7,16 @@ import { existsSync } from "node:fs";
 import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
-import { scriptText } from "../../adapters/host/shell-script.js";
-import { ifThere } from "../../base/files/if-there.js";
-import { inWorkFolder } from "../../base/files/work-folder.js";
-import { milliseconds } from "../../base/time/monotonic.js";
-import { within } from "../../base/time/within.js";
-import { isIpHost, addressIn } from "../../cluster-file/any-address.js";
-import { flagsOf } from "../../cluster-file/flags/lines.js";
-import type { Program } from "../backup/throw-away.js";
-import type { MemberTls, PeerTrial } from "./member-tls.js";
-import { outcomeIn, type PeerLog } from "./peer-logs.js";
+import { scriptText } from "../../adapters/host/shell-script.ts";
+import { ifThere } from "../../base/files/if-there.ts";
+import { inWorkFolder } from "../../base/files/work-folder.ts";
+import { milliseconds } from "../../base/time/monotonic.ts";
+import { within } from "../../base/time/within.ts";
+import { isIpHost, addressIn } from "../../cluster-file/any-address.ts";
+import { flagsOf } from "../../cluster-file/flags/lines.ts";
+import type { Program } from "../backup/throw-away.ts";
+import type { MemberTls, PeerTrial } from "./member-tls.ts";
+import { outcomeIn, type PeerLog } from "./peer-logs.ts";
 
 export interface Programs {
   readonly old: Program | undefined;

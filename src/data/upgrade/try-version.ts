@@ -1,10 +1,10 @@
 /** Starts another version of etcd on the copy of a member's data, and lets it replay the WAL. */
-import { QuorateError } from "../../base/errors/errors.js";
-import { membershipIn, parseV2Store } from "../../adapters/etcd/wal/v2-store.js";
-import { snapshotAfter } from "../salvage/replay.js";
-import { runUntil, type Program } from "../backup/throw-away.js";
-import type { MemberCopy } from "./copy-member.js";
-import type { TrialOutcome } from "./member-data.js";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { membershipIn, parseV2Store } from "../../adapters/etcd/wal/v2-store.ts";
+import { snapshotAfter } from "../salvage/replay.ts";
+import { runUntil, type Program } from "../backup/throw-away.ts";
+import type { MemberCopy } from "./copy-member.ts";
+import type { TrialOutcome } from "./member-data.ts";
 
 /** Without a quorum it serves nobody. So its snapshot after the last entry shows that it has come that far. */
 const snapshotsAtOnce = "--snapshot-count=1";

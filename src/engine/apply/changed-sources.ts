@@ -1,6 +1,6 @@
 /** Where to look for the effect of a step. */
-import { equal, type MemberFacts } from "../observe/facts.js";
-import type { FactSource } from "../steps/step.js";
+import { equal, type MemberFacts } from "../observe/facts.ts";
+import type { FactSource } from "../steps/step.ts";
 
 const seenElsewhere: Partial<Record<keyof MemberFacts, FactSource>> = {
   peer: "peer",

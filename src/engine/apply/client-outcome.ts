@@ -1,7 +1,7 @@
 /** How the wait for a step of a listed client ends. */
-import { QuorateError } from "../../base/errors/errors.js";
-import { kindOf, type Step } from "../steps/kinds.js";
-import type { Watcher } from "./watcher.js";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { kindOf, type Step } from "../steps/kinds.ts";
+import type { Watcher } from "./watcher.ts";
 
 /** The step for the ConfigMap does not depend on the host that it names, since other nodes can stand in. */
 export function isPastHope(step: Step, watcher: Watcher): boolean {

@@ -1,6 +1,6 @@
 /** What a run has seen of each listed client since it has started that client. */
-import type { SeenClient, UnseenClient } from "../observe/clients/client-observation.js";
-import { restartsTolerated } from "../plan/crash-looping.js";
+import type { SeenClient, UnseenClient } from "../observe/clients/client-observation.ts";
+import { restartsTolerated } from "../plan/crash-looping.ts";
 
 interface Start {
   /** The client right before the start. */

@@ -1,13 +1,13 @@
 /** With endpoints alone, a run locks its folder for records and takes a lease in etcd. Its journal has no copies. */
-import type { Connection } from "../../cluster-file/connection.js";
-import { withAdviceFor } from "../../platforms/of-cluster.js";
-import type { UpkeepWorld } from "../../world/upkeep-world.js";
-import { observeListed } from "../observe/observe-listed.js";
-import type { Plan } from "../plan/plan.js";
-import { withProvenVoters } from "../plan/stalled-voters.js";
-import { isFull } from "../plan/rules/reliable-members.js";
-import type { Keeper } from "./keeper.js";
-import { LeaseLock } from "./lease-lock.js";
+import type { Connection } from "../../cluster-file/connection.ts";
+import { withAdviceFor } from "../../platforms/of-cluster.ts";
+import type { UpkeepWorld } from "../../world/upkeep-world.ts";
+import { observeListed } from "../observe/observe-listed.ts";
+import type { Plan } from "../plan/plan.ts";
+import { withProvenVoters } from "../plan/stalled-voters.ts";
+import { isFull } from "../plan/rules/reliable-members.ts";
+import type { Keeper } from "./keeper.ts";
+import { LeaseLock } from "./lease-lock.ts";
 
 export function endpointKeeper(spec: Connection, world: UpkeepWorld, plan: Plan): Keeper {
   return {

@@ -1,8 +1,8 @@
 /** All events of a run, as one stream. Terminal output, JSON lines, journal and report are derived from it. */
-import type { Deviation } from "../conformance/deviation.js";
-import type { ErrorCode } from "../../base/errors/errors.js";
-import type { Plan } from "../plan/plan.js";
-import type { Instructions } from "../../base/errors/remedy.js";
+import type { Deviation } from "../conformance/deviation.ts";
+import type { ErrorCode } from "../../base/errors/errors.ts";
+import type { Plan } from "../plan/plan.ts";
+import type { Instructions } from "../../base/errors/remedy.ts";
 
 /** The longest time without output: below ten seconds, with room for a busy machine. */
 export const longestSilenceMs = 8_000;

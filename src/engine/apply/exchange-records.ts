@@ -1,15 +1,15 @@
 /** Reads the shared records from the hosts, and stores them there. No failure of this stops a command. */
 import { join } from "node:path";
-import type { RecordContent } from "../../adapters/host/host.js";
-import type { HostCopy, SharedRecords } from "../../adapters/records/shared/shared-records.js";
-import { namesText } from "../../base/errors/advice.js";
-import { awaitedLater } from "../../base/files/write-stream.js";
-import { within } from "../../base/time/within.js";
-import type { MemberSpec, Spec } from "../../cluster-file/spec.js";
-import type { World } from "../../world/world.js";
-import { trustPaths } from "../observe/question.js";
-import { stateOwnerOf } from "../plan/desired.js";
-import { putText } from "../steps/put-text.js";
+import type { RecordContent } from "../../adapters/host/host.ts";
+import type { HostCopy, SharedRecords } from "../../adapters/records/shared/shared-records.ts";
+import { namesText } from "../../base/errors/advice.ts";
+import { awaitedLater } from "../../base/files/write-stream.ts";
+import { within } from "../../base/time/within.ts";
+import type { MemberSpec, Spec } from "../../cluster-file/spec.ts";
+import type { World } from "../../world/world.ts";
+import { trustPaths } from "../observe/question.ts";
+import { stateOwnerOf } from "../plan/desired.ts";
+import { putText } from "../steps/put-text.ts";
 
 export interface RecordsSite {
   readonly spec: Spec;

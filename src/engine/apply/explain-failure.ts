@@ -1,16 +1,16 @@
 /** Adds the cause to the failure of a wait, from the logs of all members. */
-import type { Spec } from "../../cluster-file/spec.js";
-import { QuorateError, type ErrorCode } from "../../base/errors/errors.js";
-import { adviceFor } from "../../platforms/of-cluster.js";
-import type { Cause } from "../observe/verdict.js";
-import { causesText, explainCauses } from "../diagnosis/explain.js";
-import { gatherEvidence } from "../diagnosis/evidence/gather.js";
-import type { World } from "../../world/world.js";
-import { again } from "../../base/errors/advice.js";
-import type { Remedy } from "../../base/errors/remedy.js";
-import { dataRoom } from "../observe/database.js";
-import { orAnotherHost, remount } from "../plan/hazards/disk-advice.js";
-import { isWriteFailure } from "./lock.js";
+import type { Spec } from "../../cluster-file/spec.ts";
+import { QuorateError, type ErrorCode } from "../../base/errors/errors.ts";
+import { adviceFor } from "../../platforms/of-cluster.ts";
+import type { Cause } from "../observe/verdict.ts";
+import { causesText, explainCauses } from "../diagnosis/explain.ts";
+import { gatherEvidence } from "../diagnosis/evidence/gather.ts";
+import type { World } from "../../world/world.ts";
+import { again } from "../../base/errors/advice.ts";
+import type { Remedy } from "../../base/errors/remedy.ts";
+import { dataRoom } from "../observe/database.ts";
+import { orAnotherHost, remount } from "../plan/hazards/disk-advice.ts";
+import { isWriteFailure } from "./lock.ts";
 
 /** Failures that only say what did not happen. */
 const symptoms: readonly ErrorCode[] = ["E_NOT_CONNECTED", "E_NO_EFFECT", "E_NO_QUORUM", "E_NOT_SERVING"];
@@ -62,7 +62,7 @@ export const hasLastingCause = async (spec: Spec, world: World): Promise<boolean
   (await causesNow(spec, world)).some(({ id }) => lasting.includes(id));
 
 async function causesNow(spec: Spec, world: World): Promise<Cause[]> {
-  const { findConnectionCauses } = await import("../diagnosis/verdict/causes.js");
+  const { findConnectionCauses } = await import("../diagnosis/verdict/causes.ts");
   try {
     return findConnectionCauses(await gatherEvidence(spec, world));
   } catch (error) {

@@ -1,20 +1,20 @@
 /** The check at the end of a run: observes everything again, and compares it with the desired state. */
-import type { Connection } from "../../cluster-file/connection.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import { EtcdError } from "../../adapters/etcd/cluster.js";
-import { refusalIn } from "../../adapters/etcd/keys/error-names.js";
-import { isByDropIn, type Deviation } from "../conformance/deviation.js";
-import type { Evidence, Expectation, UnexpectedMember } from "../conformance/expectation.js";
-import { deviationsFrom } from "../conformance/judge.js";
-import { unexpectedMembersIn } from "../conformance/unexpected-members.js";
-import type { HashComparison } from "../observe/hashes.js";
-import { servingUrl, type Observation } from "../observe/observation.js";
-import { observe, observeEndpoint, peersIn } from "../observe/observe.js";
-import { hasHosts, type RunWorld } from "../../world/upkeep-world.js";
-import { unreadable } from "./read-back.js";
-import type { Watcher } from "./watcher.js";
-import { differingIn, failedReads, hashesAfterRebuild, survivorsClusterId } from "./prove-repair.js";
-import type { Plan } from "../plan/plan.js";
+import type { Connection } from "../../cluster-file/connection.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { EtcdError } from "../../adapters/etcd/cluster.ts";
+import { refusalIn } from "../../adapters/etcd/keys/error-names.ts";
+import { isByDropIn, type Deviation } from "../conformance/deviation.ts";
+import type { Evidence, Expectation, UnexpectedMember } from "../conformance/expectation.ts";
+import { deviationsFrom } from "../conformance/judge.ts";
+import { unexpectedMembersIn } from "../conformance/unexpected-members.ts";
+import type { HashComparison } from "../observe/hashes.ts";
+import { servingUrl, type Observation } from "../observe/observation.ts";
+import { observe, observeEndpoint, peersIn } from "../observe/observe.ts";
+import { hasHosts, type RunWorld } from "../../world/upkeep-world.ts";
+import { unreadable } from "./read-back.ts";
+import type { Watcher } from "./watcher.ts";
+import { differingIn, failedReads, hashesAfterRebuild, survivorsClusterId } from "./prove-repair.ts";
+import type { Plan } from "../plan/plan.ts";
 
 /** Milliseconds for elections, for connections and for members to catch up. */
 const settlingTime = 60_000;

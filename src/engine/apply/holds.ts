@@ -1,13 +1,13 @@
 /** Keeps the members that a repair has stopped from being started by a client's unit, a timer or a reboot. */
-import { supervisorOf } from "../../adapters/host/places/supervisors.js";
-import type { HostAction } from "../../adapters/host/host.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import { everyone, memberNamed } from "../../cluster-file/spec.js";
-import { hasHosts } from "../../world/upkeep-world.js";
-import { goals } from "../plan/goals/goals.js";
-import { holdsBefore, holdsMembers, staysHeld } from "../plan/holds.js";
-import type { Plan } from "../plan/plan.js";
-import type { HostStageContext, StageContext } from "./stage-context.js";
+import { supervisorOf } from "../../adapters/host/places/supervisors.ts";
+import type { HostAction } from "../../adapters/host/host.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { everyone, memberNamed } from "../../cluster-file/spec.ts";
+import { hasHosts } from "../../world/upkeep-world.ts";
+import { goals } from "../plan/goals/goals.ts";
+import { holdsBefore, holdsMembers, staysHeld } from "../plan/holds.ts";
+import type { Plan } from "../plan/plan.ts";
+import type { HostStageContext, StageContext } from "./stage-context.ts";
 
 /** @returns undefined for a run that neither holds a member nor has to remove what an earlier one has left */
 export function holdsOf(plan: Plan, context: StageContext): Holds | undefined {

@@ -3,13 +3,13 @@
  * commands, so that it needs no round trip of its own).
  */
 import { dirname } from "node:path";
-import { QuorateError } from "../../base/errors/errors.js";
-import { parseRecord, withFormat } from "../../base/files/record-format.js";
-import type { HostAction, Owner } from "../../adapters/host/host.js";
-import { journalPath, runsIndex } from "../observe/question.js";
-import type { MemberSpec } from "../../cluster-file/spec.js";
-import type { Ledger } from "../../adapters/records/ledger.js";
-import type { RunEvent } from "./events.js";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { parseRecord, withFormat } from "../../base/files/record-format.ts";
+import type { HostAction, Owner } from "../../adapters/host/host.ts";
+import { journalPath, runsIndex } from "../observe/question.ts";
+import type { MemberSpec } from "../../cluster-file/spec.ts";
+import type { Ledger } from "../../adapters/records/ledger.ts";
+import type { RunEvent } from "./events.ts";
 
 /**
  * The events of a journal. What is no event is ignored, such as an incomplete last line, left by a crash.

@@ -1,9 +1,9 @@
 /** What a run keeps besides its steps: the lock, the records and the copies of its journal. */
-import type { LockHolder, Owner } from "../../adapters/host/host.js";
-import type { Formed } from "../../adapters/records/ledger.js";
-import type { Facts } from "../observe/facts.js";
-import type { Observation } from "../observe/observation.js";
-import type { Journal } from "./journal.js";
+import type { LockHolder, Owner } from "../../adapters/host/host.ts";
+import type { Formed } from "../../adapters/records/ledger.ts";
+import type { Facts } from "../observe/facts.ts";
+import type { Observation } from "../observe/observation.ts";
+import type { Journal } from "./journal.ts";
 
 export interface Keeper {
   /** Owner of the journal's copies; absent when there are none. */

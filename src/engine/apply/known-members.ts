@@ -1,14 +1,14 @@
 /** Records the members and their hosts, so that quorate still finds members that the cluster file no longer names. */
-import { equal, type Facts } from "../observe/facts.js";
-import { freshest, readListing } from "../observe/member-list.js";
-import type { Observation } from "../observe/observation.js";
-import type { Plan } from "../plan/plan.js";
-import { hasRemains } from "../plan/rules/remove-members.js";
-import { joinPlaces } from "../../cluster-file/former-members.js";
-import { plainRecords } from "../../cluster-file/plaintext.js";
-import type { MemberSpec, Spec } from "../../cluster-file/spec.js";
-import { kindOf } from "../steps/kinds.js";
-import type { World } from "../../world/world.js";
+import { equal, type Facts } from "../observe/facts.ts";
+import { freshest, readListing } from "../observe/member-list.ts";
+import type { Observation } from "../observe/observation.ts";
+import type { Plan } from "../plan/plan.ts";
+import { hasRemains } from "../plan/rules/remove-members.ts";
+import { joinPlaces } from "../../cluster-file/former-members.ts";
+import { plainRecords } from "../../cluster-file/plaintext.ts";
+import type { MemberSpec, Spec } from "../../cluster-file/spec.ts";
+import { kindOf } from "../steps/kinds.ts";
+import type { World } from "../../world/world.ts";
 
 /** Called before the first step, so that a killed run leaves no unrecorded member. */
 export async function recordKnownMembers(world: World, spec: Spec, plan: Plan): Promise<void> {

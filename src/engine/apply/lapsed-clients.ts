@@ -1,12 +1,12 @@
 /** The final check of the listed clients. A client that was ready after its own step may have lost etcd in a later one. */
-import { byHand, quorate } from "../../base/errors/advice.js";
-import type { ListedClient } from "../../cluster-file/clients/listed-client.js";
-import { adviceFor } from "../../platforms/of-cluster.js";
-import type { HostSite } from "../../world/upkeep-world.js";
-import { deviates, notSeen, type Deviation } from "../conformance/deviation.js";
-import { observeClient } from "../observe/clients/observe-client.js";
-import type { Facts } from "../observe/facts.js";
-import type { Plan } from "../plan/plan.js";
+import { byHand, quorate } from "../../base/errors/advice.ts";
+import type { ListedClient } from "../../cluster-file/clients/listed-client.ts";
+import { adviceFor } from "../../platforms/of-cluster.ts";
+import type { HostSite } from "../../world/upkeep-world.ts";
+import { deviates, notSeen, type Deviation } from "../conformance/deviation.ts";
+import { observeClient } from "../observe/clients/observe-client.ts";
+import type { Facts } from "../observe/facts.ts";
+import type { Plan } from "../plan/plan.ts";
 
 /** A client needs this long at most to connect to another member. */
 const settlingMs = 60_000;

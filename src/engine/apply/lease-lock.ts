@@ -2,11 +2,11 @@
  * Excludes runs on other machines where there are no hosts to lock. The lock is a lease with a fixed ID: etcd grants it
  * only once, it ends soon after its holder, and no key is written. A full etcd grants no lease, but still renews one.
  */
-import { asEtcdError, EtcdError } from "../../adapters/etcd/cluster.js";
-import type { Lease } from "../../adapters/etcd/keys/api.js";
-import { etcdErrorName } from "../../adapters/etcd/keys/error-names.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import type { Site } from "../../world/upkeep-world.js";
+import { asEtcdError, EtcdError } from "../../adapters/etcd/cluster.ts";
+import type { Lease } from "../../adapters/etcd/keys/api.ts";
+import { etcdErrorName } from "../../adapters/etcd/keys/error-names.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import type { Site } from "../../world/upkeep-world.ts";
 
 /** "quorate!" in ASCII. */
 export const lockLeaseId = 0x71756f7261746521n;

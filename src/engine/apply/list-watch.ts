@@ -1,11 +1,11 @@
 /** Notices when a start script or an operator changes the member list during a repair. */
-import type { ListedMember } from "../../adapters/etcd/cluster.js";
-import { adviceWord } from "../../base/errors/advice.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import { updateSpoilsLearner } from "../../base/versions/learner-update.js";
-import type { Spec } from "../../cluster-file/spec.js";
-import { servingIn, type Observation } from "../observe/observation.js";
-import type { Step } from "../steps/kinds.js";
+import type { ListedMember } from "../../adapters/etcd/cluster.ts";
+import { adviceWord } from "../../base/errors/advice.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { updateSpoilsLearner } from "../../base/versions/learner-update.ts";
+import type { Spec } from "../../cluster-file/spec.ts";
+import { servingIn, type Observation } from "../observe/observation.ts";
+import type { Step } from "../steps/kinds.ts";
 
 export class ListWatch {
   /** The list of a follower may be outdated, so only members that have led in this cluster count. */

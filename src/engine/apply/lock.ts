@@ -3,12 +3,12 @@
  * with the quorate process, even after a crash. The first host (by name) decides between two runs that start together.
  * A host that cannot be written still tells who holds its lock. A run that writes nothing there goes on without it.
  */
-import { QuorateError } from "../../base/errors/errors.js";
-import { again, byHand } from "../../base/errors/advice.js";
-import { awaitedLater } from "../../base/files/write-stream.js";
-import type { Host, LockHolder } from "../../adapters/host/host.js";
-import type { Connection } from "../../cluster-file/connection.js";
-import { actorOf } from "../../world/actor.js";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { again, byHand } from "../../base/errors/advice.ts";
+import { awaitedLater } from "../../base/files/write-stream.ts";
+import type { Host, LockHolder } from "../../adapters/host/host.ts";
+import type { Connection } from "../../cluster-file/connection.ts";
+import { actorOf } from "../../world/actor.ts";
 
 export interface Lock {
   /** Resolves when all calls of `alongside` are done; rejects when one fails. */

@@ -3,27 +3,27 @@
  * step first prefetches what it will send, so a stage reaches a host in one burst, with the journal and the next
  * observation.
  */
-import { withAdviceFor } from "../../platforms/of-cluster.js";
-import type { Stage } from "../plan/plan.js";
-import { QuorateError, invariant } from "../../base/errors/errors.js";
-import { everyone, type MemberSpec } from "../../cluster-file/spec.js";
-import { hasHosts } from "../../world/upkeep-world.js";
-import { failsAs } from "../steps/ask-cluster.js";
-import { effectOf, kindOf, replacesCertificates, startsProcess, isClientStep, type Step } from "../steps/kinds.js";
-import { affectsMember } from "../steps/step.js";
-import { stepId } from "./events.js";
-import { explainFailure } from "./explain-failure.js";
-import { putBack } from "./restore-member.js";
-import { missing, waitForEffect, waitForGuard } from "./wait.js";
-import { emitDone, emitRest, type Begun } from "./step-events.js";
-import { beforeReplacing, tryCertificates } from "./replaced-certificates.js";
-import type { HostPart } from "../../adapters/host/host.js";
-import { recordClients } from "./record-clients.js";
-import { doingOf } from "./step-context.js";
-import { nodesOf } from "../steps/write-external-etcd.js";
-import { isWriteFailure } from "./lock.js";
-import { runStep } from "./run-step.js";
-import type { HostStageContext, StageContext } from "./stage-context.js";
+import { withAdviceFor } from "../../platforms/of-cluster.ts";
+import type { Stage } from "../plan/plan.ts";
+import { QuorateError, invariant } from "../../base/errors/errors.ts";
+import { everyone, type MemberSpec } from "../../cluster-file/spec.ts";
+import { hasHosts } from "../../world/upkeep-world.ts";
+import { failsAs } from "../steps/ask-cluster.ts";
+import { effectOf, kindOf, replacesCertificates, startsProcess, isClientStep, type Step } from "../steps/kinds.ts";
+import { affectsMember } from "../steps/step.ts";
+import { stepId } from "./events.ts";
+import { explainFailure } from "./explain-failure.ts";
+import { putBack } from "./restore-member.ts";
+import { missing, waitForEffect, waitForGuard } from "./wait.ts";
+import { emitDone, emitRest, type Begun } from "./step-events.ts";
+import { beforeReplacing, tryCertificates } from "./replaced-certificates.ts";
+import type { HostPart } from "../../adapters/host/host.ts";
+import { recordClients } from "./record-clients.ts";
+import { doingOf } from "./step-context.ts";
+import { nodesOf } from "../steps/write-external-etcd.ts";
+import { isWriteFailure } from "./lock.ts";
+import { runStep } from "./run-step.ts";
+import type { HostStageContext, StageContext } from "./stage-context.ts";
 
 /** Sources in which the effect of a step is checked. */
 const elsewhere = ["peer", "client", "cluster", "connections", "auth", "listed-client", "config-map"] as const;

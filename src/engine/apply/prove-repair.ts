@@ -1,12 +1,12 @@
 /** These requests end a repair: etcd's own answers must show that it has worked. */
-import { asEtcdError, EtcdError } from "../../adapters/etcd/cluster.js";
-import { refusalIn } from "../../adapters/etcd/keys/error-names.js";
-import type { Connection } from "../../cluster-file/connection.js";
-import type { RunWorld } from "../../world/upkeep-world.js";
-import type { Evidence, Expectation } from "../conformance/expectation.js";
-import { compareHashes, type HashComparison } from "../observe/hashes.js";
-import { healthDeadline } from "../observe/health.js";
-import { endpointsIn, reachableHost, type Observation } from "../observe/observation.js";
+import { asEtcdError, EtcdError } from "../../adapters/etcd/cluster.ts";
+import { refusalIn } from "../../adapters/etcd/keys/error-names.ts";
+import type { Connection } from "../../cluster-file/connection.ts";
+import type { RunWorld } from "../../world/upkeep-world.ts";
+import type { Evidence, Expectation } from "../conformance/expectation.ts";
+import { compareHashes, type HashComparison } from "../observe/hashes.ts";
+import { healthDeadline } from "../observe/health.ts";
+import { endpointsIn, reachableHost, type Observation } from "../observe/observation.ts";
 
 /** Returns why a linearizable read fails, for each voter with a leader. A restore has a step of its own for that. */
 export async function failedReads(

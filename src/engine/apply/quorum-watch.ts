@@ -1,12 +1,12 @@
 /** Reports a quorum that is lost during a wait, and ends the wait when the quorum does not return in time. */
-import { again, byHand, onlyIf, quorate, withFile, withoutFile } from "../../base/errors/advice.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import type { Facts, MemberFacts } from "../observe/facts.js";
-import { isLive, isVoter, quorumOf, runningQuorum } from "../observe/quorum.js";
-import type { Plan } from "../plan/plan.js";
-import type { RunWorld } from "../../world/upkeep-world.js";
-import type { Emit } from "./events.js";
-import type { Watcher } from "./watcher.js";
+import { again, byHand, onlyIf, quorate, withFile, withoutFile } from "../../base/errors/advice.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import type { Facts, MemberFacts } from "../observe/facts.ts";
+import { isLive, isVoter, quorumOf, runningQuorum } from "../observe/quorum.ts";
+import type { Plan } from "../plan/plan.ts";
+import type { RunWorld } from "../../world/upkeep-world.ts";
+import type { Emit } from "./events.ts";
+import type { Watcher } from "./watcher.ts";
 
 /** Milliseconds between two checks, and for which voters must be missing: a supervisor may restart them. */
 const pause = 1_000;

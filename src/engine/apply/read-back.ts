@@ -1,10 +1,10 @@
 /** Reads the keys after a repair. A member that has lost values passes every other check, and crashes at this one. */
-import type { Connection } from "../../cluster-file/connection.js";
-import { asEtcdError, EtcdError, type Cluster } from "../../adapters/etcd/cluster.js";
-import { refusalIn } from "../../adapters/etcd/keys/error-names.js";
-import type { Evidence, Expectation } from "../conformance/expectation.js";
-import { servingUrl, type Observation } from "../observe/observation.js";
-import type { Goal } from "../plan/plan.js";
+import type { Connection } from "../../cluster-file/connection.ts";
+import { asEtcdError, EtcdError, type Cluster } from "../../adapters/etcd/cluster.ts";
+import { refusalIn } from "../../adapters/etcd/keys/error-names.ts";
+import type { Evidence, Expectation } from "../conformance/expectation.ts";
+import { servingUrl, type Observation } from "../observe/observation.ts";
+import type { Goal } from "../plan/plan.ts";
 
 const repairs: readonly Goal[] = ["compacted", "defragmented", "writable", "rebuilt", "recovered", "restored"];
 

@@ -1,6 +1,6 @@
 /** Records what each listed client uses, so that a plan can judge it while its host is down. */
-import type { World } from "../../world/world.js";
-import { equal, type Facts } from "../observe/facts.js";
+import type { World } from "../../world/world.ts";
+import { equal, type Facts } from "../observe/facts.ts";
 
 export async function recordClients(
   { ledger }: World,

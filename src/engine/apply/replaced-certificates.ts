@@ -1,19 +1,19 @@
 /** Tries the new certificates of a member that serves, and puts the earlier ones back where that helps. */
 import { join } from "node:path";
-import type { HostAction } from "../../adapters/host/host.js";
-import { byHand, quorate } from "../../base/errors/advice.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import { isListed } from "../../base/tls/can-dial.js";
-import type { Port } from "../../base/tls/side.js";
-import { memberNamed } from "../../cluster-file/spec.js";
-import { installedSets, tlsStateOf, withMemberTls, type MemberTlsState } from "../observe/member-tls.js";
-import { connectionText, lostConnections, newConnections, type NewConnection } from "../observe/new-connections.js";
-import { reachableHost, servingUrl, type Observation } from "../observe/observation.js";
-import { observeEndpoint } from "../observe/observe.js";
-import { liveSet } from "../observe/question.js";
-import type { CertificateStep } from "../steps/kinds.js";
-import { putText } from "../steps/put-text.js";
-import type { HostStageContext } from "./stage-context.js";
+import type { HostAction } from "../../adapters/host/host.ts";
+import { byHand, quorate } from "../../base/errors/advice.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { isListed } from "../../base/tls/can-dial.ts";
+import type { Port } from "../../base/tls/side.ts";
+import { memberNamed } from "../../cluster-file/spec.ts";
+import { installedSets, tlsStateOf, withMemberTls, type MemberTlsState } from "../observe/member-tls.ts";
+import { connectionText, lostConnections, newConnections, type NewConnection } from "../observe/new-connections.ts";
+import { reachableHost, servingUrl, type Observation } from "../observe/observation.ts";
+import { observeEndpoint } from "../observe/observe.ts";
+import { liveSet } from "../observe/question.ts";
+import type { CertificateStep } from "../steps/kinds.ts";
+import { putText } from "../steps/put-text.ts";
+import type { HostStageContext } from "./stage-context.ts";
 
 /** A member right before its certificates were replaced. */
 export interface Replaced {

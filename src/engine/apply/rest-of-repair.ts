@@ -2,21 +2,21 @@
  * Advice for the time when clients may write to restored or recovered data. Steps, hosts and the catalogue do not know
  * how far a run has come, and advise the same command again, which may then replace that data. Pure.
  */
-import { byHand, command, joined, onlyIf, quorate, withFile } from "../../base/errors/advice.js";
-import { catalogue } from "../../base/errors/catalogue.js";
-import type { ErrorCode, QuorateError } from "../../base/errors/errors.js";
-import type { Spoken } from "../../base/errors/instructions.js";
-import type { Advised, Instructions, Remedy } from "../../base/errors/remedy.js";
-import { adviceOf, remediesOf, withAdvice } from "../../base/errors/advised.js";
-import { hasClusterFile, type Connection } from "../../cluster-file/connection.js";
-import { adviceFor, partsFor } from "../../platforms/of-cluster.js";
-import type { Deviation } from "../conformance/deviation.js";
-import { isHostDown } from "../plan/hazards/reach.js";
-import { refused, type Plan, type Problem } from "../plan/plan.js";
-import type { Step } from "../steps/kinds.js";
-import type { Failure } from "./events.js";
-import { isFenced } from "../observe/recovery-record.js";
-import { recovers } from "../steps/note-recovery.js";
+import { byHand, command, joined, onlyIf, quorate, withFile } from "../../base/errors/advice.ts";
+import { catalogue } from "../../base/errors/catalogue.ts";
+import type { ErrorCode, QuorateError } from "../../base/errors/errors.ts";
+import type { Spoken } from "../../base/errors/instructions.ts";
+import type { Advised, Instructions, Remedy } from "../../base/errors/remedy.ts";
+import { adviceOf, remediesOf, withAdvice } from "../../base/errors/advised.ts";
+import { hasClusterFile, type Connection } from "../../cluster-file/connection.ts";
+import { adviceFor, partsFor } from "../../platforms/of-cluster.ts";
+import type { Deviation } from "../conformance/deviation.ts";
+import { isHostDown } from "../plan/hazards/reach.ts";
+import { refused, type Plan, type Problem } from "../plan/plan.ts";
+import type { Step } from "../steps/kinds.ts";
+import type { Failure } from "./events.ts";
+import { isFenced } from "../observe/recovery-record.ts";
+import { recovers } from "../steps/note-recovery.ts";
 
 /** What is done, and the one command that does what is left. That command replaces no data, whenever it is run. */
 export interface RestOfRepair extends Instructions {

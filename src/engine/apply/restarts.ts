@@ -1,12 +1,12 @@
 /** Checks whether connections with restarted members work in both directions; etcd reports them as active too early. */
-import { everyone, type Spec } from "../../cluster-file/spec.js";
-import type { PeerLink } from "../../adapters/etcd/cluster.js";
-import { reachableHost, type Observation } from "../observe/observation.js";
-import { linesSince } from "../../base/files/log-lines.js";
-import { peersDialledBothWays } from "../observe/peer-streams.js";
-import { isLocalCluster } from "../../cluster-file/local-cluster.js";
-import { startIn, settingOf } from "../observe/member-start.js";
-import { keptUnitPath } from "../observe/question.js";
+import { everyone, type Spec } from "../../cluster-file/spec.ts";
+import type { PeerLink } from "../../adapters/etcd/cluster.ts";
+import { reachableHost, type Observation } from "../observe/observation.ts";
+import { linesSince } from "../../base/files/log-lines.ts";
+import { peersDialledBothWays } from "../observe/peer-streams.ts";
+import { isLocalCluster } from "../../cluster-file/local-cluster.ts";
+import { startIn, settingOf } from "../observe/member-start.ts";
+import { keptUnitPath } from "../observe/question.ts";
 
 /** Milliseconds that etcd has for a dial besides the election timeout: one second, five for an answer, one to spare. */
 const dialMargin = 7_000;

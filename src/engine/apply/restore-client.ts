@@ -1,11 +1,11 @@
 /** Puts back the files of a listed client that has failed after its restart. */
-import { QuorateError } from "../../base/errors/errors.js";
-import { clientNamed } from "../../cluster-file/clients/listed-client.js";
-import { listedClientsOf } from "../observe/clients/observe-client.js";
-import { pathsWrittenBy } from "../steps/deliver-to-client.js";
-import type { RestartClient } from "../steps/restart-client.js";
-import type { HostStageContext } from "./stage-context.js";
-import { waitForEffect } from "./wait.js";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { clientNamed } from "../../cluster-file/clients/listed-client.ts";
+import { listedClientsOf } from "../observe/clients/observe-client.ts";
+import { pathsWrittenBy } from "../steps/deliver-to-client.ts";
+import type { RestartClient } from "../steps/restart-client.ts";
+import type { HostStageContext } from "./stage-context.ts";
+import { waitForEffect } from "./wait.ts";
 
 /** @returns a sentence about the client's files; undefined when the step has written none. Never throws errors of the host. */
 export async function putClientBack(step: RestartClient, context: HostStageContext): Promise<string | undefined> {

@@ -1,20 +1,20 @@
 /** Puts back what a run has changed for a member or client that then fails: its settings, or its node's control plane. */
-import { QuorateError, type ErrorCode } from "../../base/errors/errors.js";
-import type { Facts } from "../observe/facts.js";
-import { isHealthy, isVoter } from "../observe/quorum.js";
-import { lineOf } from "../../base/versions/versions.js";
-import { configIn } from "../observe/unit-command.js";
-import type { Plan, Stage } from "../plan/plan.js";
-import { installing } from "../steps/install-unit.js";
-import { bringBack } from "../steps/drop-ins.js";
-import { kindOf, type Step } from "../steps/kinds.js";
-import { isUnitOf, stopAndStart, type RestartWithUnit } from "../steps/restart-member.js";
-import type { HostStageContext } from "./stage-context.js";
-import type { Begun } from "./step-events.js";
-import { startIn } from "../observe/member-start.js";
-import { settingsInUnit } from "../observe/member-tls.js";
-import { putCertificatesBack } from "./replaced-certificates.js";
-import { putClientBack } from "./restore-client.js";
+import { QuorateError, type ErrorCode } from "../../base/errors/errors.ts";
+import type { Facts } from "../observe/facts.ts";
+import { isHealthy, isVoter } from "../observe/quorum.ts";
+import { lineOf } from "../../base/versions/versions.ts";
+import { configIn } from "../observe/unit-command.ts";
+import type { Plan, Stage } from "../plan/plan.ts";
+import { installing } from "../steps/install-unit.ts";
+import { bringBack } from "../steps/drop-ins.ts";
+import { kindOf, type Step } from "../steps/kinds.ts";
+import { isUnitOf, stopAndStart, type RestartWithUnit } from "../steps/restart-member.ts";
+import type { HostStageContext } from "./stage-context.ts";
+import type { Begun } from "./step-events.ts";
+import { startIn } from "../observe/member-start.ts";
+import { settingsInUnit } from "../observe/member-tls.ts";
+import { putCertificatesBack } from "./replaced-certificates.ts";
+import { putClientBack } from "./restore-client.ts";
 
 /** Failures of the member itself; others, such as a lost connection to its host, leave no way to restore it. */
 const curable: readonly ErrorCode[] = ["E_NOT_CONNECTED", "E_MEMBER_FAILED", "E_NO_EFFECT"];

@@ -1,20 +1,20 @@
 /** Performs the stages of a plan in order, and puts back what it can after a failure. */
-import { QuorateError } from "../../base/errors/errors.js";
-import { adviceFor } from "../../platforms/of-cluster.js";
-import { hasHosts } from "../../world/upkeep-world.js";
-import { formatQuorum, observedQuorum } from "../observe/quorum.js";
-import type { Plan } from "../plan/plan.js";
-import type { Step } from "../steps/kinds.js";
-import type { Failure, Outcome } from "./events.js";
-import { holdsOf } from "./holds.js";
-import type { RunLock } from "./keeper.js";
-import { confirm, performStage } from "./perform-stage.js";
-import type { StageContext } from "./stage-context.js";
-import { reportRestoredQuorum } from "./quorum-watch.js";
-import { putControlPlanesBack } from "./restore-member.js";
-import type { Silence } from "./silence.js";
-import { failureOf, emitRest, type Begun } from "./step-events.js";
-import type { FailedRun, WayBack } from "./way-back.js";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { adviceFor } from "../../platforms/of-cluster.ts";
+import { hasHosts } from "../../world/upkeep-world.ts";
+import { formatQuorum, observedQuorum } from "../observe/quorum.ts";
+import type { Plan } from "../plan/plan.ts";
+import type { Step } from "../steps/kinds.ts";
+import type { Failure, Outcome } from "./events.ts";
+import { holdsOf } from "./holds.ts";
+import type { RunLock } from "./keeper.ts";
+import { confirm, performStage } from "./perform-stage.ts";
+import type { StageContext } from "./stage-context.ts";
+import { reportRestoredQuorum } from "./quorum-watch.ts";
+import { putControlPlanesBack } from "./restore-member.ts";
+import type { Silence } from "./silence.ts";
+import { failureOf, emitRest, type Begun } from "./step-events.ts";
+import type { FailedRun, WayBack } from "./way-back.ts";
 
 export interface StagesResult extends Pick<WayBack, "isPartlyUndone"> {
   readonly outcome: Outcome;
@@ -90,6 +90,6 @@ async function putBack(
   if (plan.goal === "running") return { error: await putControlPlanesBack(plan, failed, error, context) };
   if (plan.goal !== "recovered" && run.planUndo === undefined) return { error };
   const stepsBefore = (end: number): Step[] => plan.stages.slice(0, end).flatMap(({ steps }) => steps);
-  const { goBack } = await import("./way-back.js");
+  const { goBack } = await import("./way-back.ts");
   return goBack({ ...run, plan, done: stepsBefore(failed), steps: stepsBefore(failed + 1) }, error, context);
 }

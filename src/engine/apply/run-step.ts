@@ -1,10 +1,10 @@
 /** Calls the kind of a step, with hosts or without. */
-import { invariant } from "../../base/errors/errors.js";
-import { hasHosts } from "../../world/upkeep-world.js";
-import { kindOf, needsNoHost, type Step } from "../steps/kinds.js";
-import type { RequestContext } from "../steps/step.js";
-import type { StageContext } from "./stage-context.js";
-import { doingOf } from "./step-context.js";
+import { invariant } from "../../base/errors/errors.ts";
+import { hasHosts } from "../../world/upkeep-world.ts";
+import { kindOf, needsNoHost, type Step } from "../steps/kinds.ts";
+import type { RequestContext } from "../steps/step.ts";
+import type { StageContext } from "./stage-context.ts";
+import { doingOf } from "./step-context.ts";
 
 /** For a step outside of the plan. Nothing reports it, or waits for its effect. */
 export const runUnobserved = (step: Step, stageContext: StageContext): Promise<void> =>

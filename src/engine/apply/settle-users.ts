@@ -2,14 +2,14 @@
  * Completes the records of the users that quorate has changed with etcd's auth revision and hashes. It also notes where
  * somebody else has switched authentication.
  */
-import { EtcdError } from "../../adapters/etcd/cluster.js";
-import { needsReading } from "../../adapters/pki/user-changes.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import type { MemberSpec, Spec } from "../../cluster-file/spec.js";
-import { MemberFiles } from "../../data/salvage/member-files.js";
-import { usersOfServing } from "../../data/salvage/stored-users.js";
-import type { World } from "../../world/world.js";
-import { noteAuthSwitch } from "../observe/note-auth-switch.js";
+import { EtcdError } from "../../adapters/etcd/cluster.ts";
+import { needsReading } from "../../adapters/pki/user-changes.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import type { MemberSpec, Spec } from "../../cluster-file/spec.ts";
+import { MemberFiles } from "../../data/salvage/member-files.ts";
+import { usersOfServing } from "../../data/salvage/stored-users.ts";
+import type { World } from "../../world/world.ts";
+import { noteAuthSwitch } from "../observe/note-auth-switch.ts";
 
 const deadlineMs = 3_000;
 

@@ -1,7 +1,7 @@
 /** Says what a run waits for, so that it is never silent for long. */
-import type { Stage } from "../plan/plan.js";
-import { kindOf, type Step } from "../steps/kinds.js";
-import { longestSilenceMs, type Emit, type EventBody } from "./events.js";
+import type { Stage } from "../plan/plan.ts";
+import { kindOf, type Step } from "../steps/kinds.ts";
+import { longestSilenceMs, type Emit, type EventBody } from "./events.ts";
 
 /** Events that only some views show. */
 const quiet: readonly EventBody["type"][] = ["step-started", "step-progress", "step-done"];

@@ -1,12 +1,12 @@
 /** What the steps of a run share. */
-import type { Connection } from "../../cluster-file/connection.js";
-import type { HostSite } from "../../world/upkeep-world.js";
-import type { Deviation } from "../conformance/deviation.js";
-import type { RequestContext } from "../steps/step.js";
-import type { Emit } from "./events.js";
-import type { Journal } from "./journal.js";
-import type { Waiting } from "./quorum-watch.js";
-import type { Replaced } from "./replaced-certificates.js";
+import type { Connection } from "../../cluster-file/connection.ts";
+import type { HostSite } from "../../world/upkeep-world.ts";
+import type { Deviation } from "../conformance/deviation.ts";
+import type { RequestContext } from "../steps/step.ts";
+import type { Emit } from "./events.ts";
+import type { Journal } from "./journal.ts";
+import type { Waiting } from "./quorum-watch.ts";
+import type { Replaced } from "./replaced-certificates.ts";
 
 export interface StageContext extends Waiting, Pick<RequestContext, "newData" | "laterAuth"> {
   readonly spec: Connection;

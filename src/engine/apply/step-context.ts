@@ -1,14 +1,14 @@
 /** What a running step gets from its stage. */
-import { invariant } from "../../base/errors/errors.js";
-import type { Clock } from "../../base/time/clock.js";
-import { memberNamed } from "../../cluster-file/spec.js";
-import { hasHosts } from "../../world/upkeep-world.js";
-import { servingUrl } from "../observe/observation.js";
-import type { RequestContext } from "../steps/step.js";
-import type { StageContext } from "./stage-context.js";
-import { QuorumWatch } from "./quorum-watch.js";
-import type { Begun } from "./step-events.js";
-import { readListing } from "../observe/member-list.js";
+import { invariant } from "../../base/errors/errors.ts";
+import type { Clock } from "../../base/time/clock.ts";
+import { memberNamed } from "../../cluster-file/spec.ts";
+import { hasHosts } from "../../world/upkeep-world.ts";
+import { servingUrl } from "../observe/observation.ts";
+import type { RequestContext } from "../steps/step.ts";
+import type { StageContext } from "./stage-context.ts";
+import { QuorumWatch } from "./quorum-watch.ts";
+import type { Begun } from "./step-events.ts";
+import { readListing } from "../observe/member-list.ts";
 
 export function doingOf({ id, step }: Pick<Begun, "id" | "step">, stageContext: StageContext): RequestContext {
   const { spec, world, emit, watcher } = stageContext;

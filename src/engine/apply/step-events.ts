@@ -1,10 +1,10 @@
 /** Reports how steps ended: each step that was begun gets one final event, even when another step failed. */
-import { QuorateError } from "../../base/errors/errors.js";
-import type { Facts } from "../observe/facts.js";
-import { kindOf, type Step } from "../steps/kinds.js";
-import type { Emit, Failure } from "./events.js";
-import type { RunContext } from "./quorum-watch.js";
-import { missing } from "./wait.js";
+import { QuorateError } from "../../base/errors/errors.ts";
+import type { Facts } from "../observe/facts.ts";
+import { kindOf, type Step } from "../steps/kinds.ts";
+import type { Emit, Failure } from "./events.ts";
+import type { RunContext } from "./quorum-watch.ts";
+import { missing } from "./wait.ts";
 
 export interface Begun {
   /** Stage and position, for example "1.4". */

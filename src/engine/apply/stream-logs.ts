@@ -1,10 +1,10 @@
 /** Reads the logs of started members until they show their connections, and reports a wait for the timer instead. */
-import { everyone, type Spec } from "../../cluster-file/spec.js";
-import type { Observation } from "../observe/observation.js";
-import { perMember } from "../observe/observe.js";
-import { questionFor } from "../observe/question.js";
-import type { World } from "../../world/world.js";
-import type { Emit } from "./events.js";
+import { everyone, type Spec } from "../../cluster-file/spec.ts";
+import type { Observation } from "../observe/observation.ts";
+import { perMember } from "../observe/observe.ts";
+import { questionFor } from "../observe/question.ts";
+import type { World } from "../../world/world.ts";
+import type { Emit } from "./events.ts";
 
 /** Milliseconds after which a log that does not show an active connection is unlikely to. */
 const reportAfter = 2_000;

@@ -1,5 +1,5 @@
 /** Says in an operator's words how a member differs from what a step was to bring about. Pure. */
-import { equal, type MemberFacts } from "../observe/facts.js";
+import { equal, type MemberFacts } from "../observe/facts.ts";
 
 type Field = keyof MemberFacts;
 

@@ -1,11 +1,11 @@
 /** Waits until a member that was started, or has had the fault of a drill, is connected with the others. */
-import { QuorateError } from "../../base/errors/errors.js";
-import { brokenLinks } from "../observe/connections.js";
-import { everyone } from "../../cluster-file/spec.js";
-import type { Disturbance } from "../../adapters/host/host.js";
-import type { FactSource } from "../steps/step.js";
-import type { RunWorld } from "../../world/upkeep-world.js";
-import type { Watcher } from "./watcher.js";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { brokenLinks } from "../observe/connections.ts";
+import { everyone } from "../../cluster-file/spec.ts";
+import type { Disturbance } from "../../adapters/host/host.ts";
+import type { FactSource } from "../steps/step.ts";
+import type { RunWorld } from "../../world/upkeep-world.ts";
+import type { Watcher } from "./watcher.ts";
 
 /** Milliseconds between two requests for connections while other effects are missing too. */
 const pause = 1_000;

@@ -1,23 +1,23 @@
 /** Waits until a guard allows a step, and until the effect of a step is observed. */
-import { count } from "../../base/errors/count.js";
-import { specBehind } from "../../cluster-file/connection.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import { adviceOf } from "../../base/errors/advised.js";
-import { hasHosts } from "../../world/upkeep-world.js";
-import { failureIn } from "../diagnosis/etcd-failure.js";
-import { equal, type Facts } from "../observe/facts.js";
-import { restartsTolerated } from "../plan/crash-looping.js";
-import { effectOf, isClientStep, kindOf, type Step } from "../steps/kinds.js";
-import { affectsMember, type FactSource, type Refusal } from "../steps/step.js";
-import { hasLastingCause } from "./explain-failure.js";
-import { QuorumWatch, type Waiting } from "./quorum-watch.js";
-import { Connecting, stalledMsAfter } from "./wait-for-connections.js";
-import { changedSources } from "./changed-sources.js";
-import { wakeJoiner, wakePauseMs } from "./wake-joiner.js";
-import type { Watcher } from "./watcher.js";
-import { reachableHost } from "../observe/observation.js";
-import { clientFailure, isPastHope, unknownReadiness } from "./client-outcome.js";
-import { unmetInWords } from "./unmet-in-words.js";
+import { count } from "../../base/errors/count.ts";
+import { specBehind } from "../../cluster-file/connection.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { adviceOf } from "../../base/errors/advised.ts";
+import { hasHosts } from "../../world/upkeep-world.ts";
+import { failureIn } from "../diagnosis/etcd-failure.ts";
+import { equal, type Facts } from "../observe/facts.ts";
+import { restartsTolerated } from "../plan/crash-looping.ts";
+import { effectOf, isClientStep, kindOf, type Step } from "../steps/kinds.ts";
+import { affectsMember, type FactSource, type Refusal } from "../steps/step.ts";
+import { hasLastingCause } from "./explain-failure.ts";
+import { QuorumWatch, type Waiting } from "./quorum-watch.ts";
+import { Connecting, stalledMsAfter } from "./wait-for-connections.ts";
+import { changedSources } from "./changed-sources.ts";
+import { wakeJoiner, wakePauseMs } from "./wake-joiner.ts";
+import type { Watcher } from "./watcher.ts";
+import { reachableHost } from "../observe/observation.ts";
+import { clientFailure, isPastHope, unknownReadiness } from "./client-outcome.ts";
+import { unmetInWords } from "./unmet-in-words.ts";
 
 /** Milliseconds between two checks over the network: 2 per cent of the time waited so far, within 5 and 1,000. */
 const networkPause = (waited: number): number => Math.min(1_000, Math.max(5, waited / 50));

@@ -2,10 +2,10 @@
  * A member that gets a snapshot does not count it as applied. From etcd 3.6 on, it then refuses its own announcement as
  * "too many requests", and serves nobody, until another entry arrives. An idle cluster has to be given one.
  */
-import { ifEtcdFails } from "../../adapters/etcd/cluster.js";
-import { everyone } from "../../cluster-file/spec.js";
-import { leadsNow, servingIn, servingUrl } from "../observe/observation.js";
-import type { Waiting } from "./quorum-watch.js";
+import { ifEtcdFails } from "../../adapters/etcd/cluster.ts";
+import { everyone } from "../../cluster-file/spec.ts";
+import { leadsNow, servingIn, servingUrl } from "../observe/observation.ts";
+import type { Waiting } from "./quorum-watch.ts";
 
 /** etcd refuses proposals while more entries than this are committed and not applied. */
 const mostUnapplied = 5_000n;

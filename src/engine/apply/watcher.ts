@@ -2,35 +2,35 @@
  * Keeps the observation of a run up to date, by reading only the sources that show a step's effect. Members are polled
  * often over the network; hosts, which need a round trip, seldom.
  */
-import type { PeerLink } from "../../adapters/etcd/cluster.js";
-import type { HostObservation, HostQuestion, ServiceFact } from "../../adapters/host/host.js";
-import { factsOf } from "../observe/facts-of.js";
-import { equal, withMember, type Facts } from "../observe/facts.js";
-import { servingIn, servingUrl, type Observation } from "../observe/observation.js";
-import { observeEndpoint, observeTrust, perMember, withAuth, withLinks, withPublished } from "../observe/observe.js";
-import { withStalled } from "../observe/proposals.js";
-import { runningQuorum } from "../observe/quorum.js";
-import { questionFor } from "../observe/question.js";
-import { listedFacts } from "../observe/listed-facts.js";
-import { observeListed } from "../observe/observe-listed.js";
-import type { Connection } from "../../cluster-file/connection.js";
-import { everyone, everyPlace } from "../../cluster-file/spec.js";
-import type { FactSource } from "../steps/step.js";
-import { hasHosts, type HostSite, type Site } from "../../world/upkeep-world.js";
-import type { Emit } from "./events.js";
-import type { ListWatch } from "./list-watch.js";
-import { dialTimeoutOf, Restarts } from "./restarts.js";
-import { StreamLogs } from "./stream-logs.js";
-import type { Formed } from "../../adapters/records/ledger.js";
-import { isLocalCluster } from "../../cluster-file/local-cluster.js";
-import { withAnswer } from "../observe/host-parts.js";
-import type { ClientsObservation, SeenClient } from "../observe/clients/client-observation.js";
-import { clientNamed, isApiServer, type ListedClient } from "../../cluster-file/clients/listed-client.js";
-import { observeClientAgain } from "../observe/clients/observe-client.js";
-import { observeExternal } from "../observe/clients/observe-clients.js";
-import { withSource } from "../observe/observe-source.js";
-import type { Step } from "../steps/kinds.js";
-import { ClientStarts } from "./client-starts.js";
+import type { PeerLink } from "../../adapters/etcd/cluster.ts";
+import type { HostObservation, HostQuestion, ServiceFact } from "../../adapters/host/host.ts";
+import { factsOf } from "../observe/facts-of.ts";
+import { equal, withMember, type Facts } from "../observe/facts.ts";
+import { servingIn, servingUrl, type Observation } from "../observe/observation.ts";
+import { observeEndpoint, observeTrust, perMember, withAuth, withLinks, withPublished } from "../observe/observe.ts";
+import { withStalled } from "../observe/proposals.ts";
+import { runningQuorum } from "../observe/quorum.ts";
+import { questionFor } from "../observe/question.ts";
+import { listedFacts } from "../observe/listed-facts.ts";
+import { observeListed } from "../observe/observe-listed.ts";
+import type { Connection } from "../../cluster-file/connection.ts";
+import { everyone, everyPlace } from "../../cluster-file/spec.ts";
+import type { FactSource } from "../steps/step.ts";
+import { hasHosts, type HostSite, type Site } from "../../world/upkeep-world.ts";
+import type { Emit } from "./events.ts";
+import type { ListWatch } from "./list-watch.ts";
+import { dialTimeoutOf, Restarts } from "./restarts.ts";
+import { StreamLogs } from "./stream-logs.ts";
+import type { Formed } from "../../adapters/records/ledger.ts";
+import { isLocalCluster } from "../../cluster-file/local-cluster.ts";
+import { withAnswer } from "../observe/host-parts.ts";
+import type { ClientsObservation, SeenClient } from "../observe/clients/client-observation.ts";
+import { clientNamed, isApiServer, type ListedClient } from "../../cluster-file/clients/listed-client.ts";
+import { observeClientAgain } from "../observe/clients/observe-client.ts";
+import { observeExternal } from "../observe/clients/observe-clients.ts";
+import { withSource } from "../observe/observe-source.ts";
+import type { Step } from "../steps/kinds.ts";
+import { ClientStarts } from "./client-starts.ts";
 
 /** Milliseconds for one request to a member. */
 const observationDeadline = 1_000;

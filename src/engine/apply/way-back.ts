@@ -1,22 +1,22 @@
 /** After a failed restore or recovery, the members get their old data back, unless that could lose a client's write. */
-import { isWrite, requestIn } from "../../adapters/etcd/wal/requests.js";
-import type { HostAction } from "../../adapters/host/host.js";
-import type { Formed } from "../../adapters/records/ledger.js";
-import { ifQuorateError, QuorateError, type ErrorCode } from "../../base/errors/errors.js";
-import { memberNamed, type MemberSpec } from "../../cluster-file/spec.js";
-import { MemberFiles } from "../../data/salvage/member-files.js";
-import { platformKeeps } from "../../platforms/of-cluster.js";
-import type { Observation } from "../observe/observation.js";
-import { progressOf } from "../observe/recovery-record.js";
-import type { Plan } from "../plan/plan.js";
-import { quickStop } from "../plan/rules/restore-exchange.js";
-import type { Step } from "../steps/kinds.js";
-import type { Holds } from "./holds.js";
-import { runUnobserved } from "./run-step.js";
-import type { HostStageContext } from "./stage-context.js";
-import { withOutcome } from "./restore-member.js";
-import { withdrawRecovery } from "./withdraw-recovery.js";
-import type { CopyData } from "../steps/copy-data.js";
+import { isWrite, requestIn } from "../../adapters/etcd/wal/requests.ts";
+import type { HostAction } from "../../adapters/host/host.ts";
+import type { Formed } from "../../adapters/records/ledger.ts";
+import { ifQuorateError, QuorateError, type ErrorCode } from "../../base/errors/errors.ts";
+import { memberNamed, type MemberSpec } from "../../cluster-file/spec.ts";
+import { MemberFiles } from "../../data/salvage/member-files.ts";
+import { platformKeeps } from "../../platforms/of-cluster.ts";
+import type { Observation } from "../observe/observation.ts";
+import { progressOf } from "../observe/recovery-record.ts";
+import type { Plan } from "../plan/plan.ts";
+import { quickStop } from "../plan/rules/restore-exchange.ts";
+import type { Step } from "../steps/kinds.ts";
+import type { Holds } from "./holds.ts";
+import { runUnobserved } from "./run-step.ts";
+import type { HostStageContext } from "./stage-context.ts";
+import { withOutcome } from "./restore-member.ts";
+import { withdrawRecovery } from "./withdraw-recovery.ts";
+import type { CopyData } from "../steps/copy-data.ts";
 
 export interface FailedRun {
   readonly plan: Plan;

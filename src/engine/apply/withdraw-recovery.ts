@@ -1,11 +1,11 @@
 /** Takes back what a failed recovery has written on the hosts. The survivor is stopped, or still has its old data. */
-import type { HostAction } from "../../adapters/host/host.js";
-import { reachableHost } from "../observe/observation.js";
-import type { NoteRecovery } from "../steps/note-recovery.js";
-import { putText } from "../steps/put-text.js";
-import type { FailedRun } from "./way-back.js";
-import type { World } from "../../world/world.js";
-import type { CopyData } from "../steps/copy-data.js";
+import type { HostAction } from "../../adapters/host/host.ts";
+import { reachableHost } from "../observe/observation.ts";
+import type { NoteRecovery } from "../steps/note-recovery.ts";
+import { putText } from "../steps/put-text.ts";
+import type { FailedRun } from "./way-back.ts";
+import type { World } from "../../world/world.ts";
+import type { CopyData } from "../steps/copy-data.ts";
 
 /** @param isExchanged the survivor's record says that its data may be the new one */
 export async function withdrawRecovery(

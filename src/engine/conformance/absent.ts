@@ -1,12 +1,12 @@
 /** What a destroyed cluster must not leave on any host that was ever used: processes and files. */
-import type { HostObservation, Reachable } from "../../adapters/host/host.js";
-import { belongsToOtherCluster, isOccupied, isVacated, otherUsers, supersededDropIns } from "../observe/leftovers.js";
-import { type Observation, servingIn, reachableHost } from "../observe/observation.js";
-import { currentLink, trustRoot } from "../observe/question.js";
-import { ownLinks } from "../observe/shared-files.js";
-import { everyPlace, type MemberSpec, type Spec } from "../../cluster-file/spec.js";
-import { deviates, notSeen, transient, type Deviation } from "./deviation.js";
-import type { Evidence, Expectation, UnexpectedMember } from "./expectation.js";
+import type { HostObservation, Reachable } from "../../adapters/host/host.ts";
+import { belongsToOtherCluster, isOccupied, isVacated, otherUsers, supersededDropIns } from "../observe/leftovers.ts";
+import { type Observation, servingIn, reachableHost } from "../observe/observation.ts";
+import { currentLink, trustRoot } from "../observe/question.ts";
+import { ownLinks } from "../observe/shared-files.ts";
+import { everyPlace, type MemberSpec, type Spec } from "../../cluster-file/spec.ts";
+import { deviates, notSeen, transient, type Deviation } from "./deviation.ts";
+import type { Evidence, Expectation, UnexpectedMember } from "./expectation.ts";
 
 /** Files that are left. Unreachable hosts are reported by `processDeviations`. */
 export function remainderDeviations(expected: Expectation, { observation }: Evidence): Deviation[] {

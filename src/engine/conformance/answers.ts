@@ -1,7 +1,7 @@
 /** After a rebuild or a recovery, every voter answers a linearizable read as a member of the expected cluster. */
-import { servingIn } from "../observe/observation.js";
-import { deviates, transient, type Deviation } from "./deviation.js";
-import type { Evidence } from "./expectation.js";
+import { servingIn } from "../observe/observation.ts";
+import { deviates, transient, type Deviation } from "./deviation.ts";
+import type { Evidence } from "./expectation.ts";
 
 export function repairDeviations({ observation, failedReads = {}, survivorsClusterId }: Evidence): Deviation[] {
   const strangers = servingIn(observation.etcd).filter(

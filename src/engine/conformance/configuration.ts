@@ -1,15 +1,15 @@
 /** The host of every desired member: its unit, process configuration, version, member marker and certificates. */
-import type { Reachable } from "../../adapters/host/host.js";
-import { isAcceptedProcess, readMarker, type AdoptedMarker } from "../observe/member-marker.js";
-import type { Observation } from "../observe/observation.js";
-import { differencesText, overrideReport } from "../observe/override-reports.js";
-import { overridesOf, strayArguments, type Overrides } from "../observe/overrides.js";
-import { desiredOf, settledSpec } from "../plan/desired.js";
-import { digestOf } from "../../base/files/digest.js";
-import type { MemberSpec, Spec } from "../../cluster-file/spec.js";
-import { deviates, notSeen, transient, type Deviation } from "./deviation.js";
-import { sharedFileDeviations } from "./shared-files.js";
-import { trustPaths } from "../observe/question.js";
+import type { Reachable } from "../../adapters/host/host.ts";
+import { isAcceptedProcess, readMarker, type AdoptedMarker } from "../observe/member-marker.ts";
+import type { Observation } from "../observe/observation.ts";
+import { differencesText, overrideReport } from "../observe/override-reports.ts";
+import { overridesOf, strayArguments, type Overrides } from "../observe/overrides.ts";
+import { desiredOf, settledSpec } from "../plan/desired.ts";
+import { digestOf } from "../../base/files/digest.ts";
+import type { MemberSpec, Spec } from "../../cluster-file/spec.ts";
+import { deviates, notSeen, transient, type Deviation } from "./deviation.ts";
+import { sharedFileDeviations } from "./shared-files.ts";
+import { trustPaths } from "../observe/question.ts";
 
 export function configurationDeviations(fileSpec: Spec, version: string, observation: Observation): Deviation[] {
   const spec = settledSpec(fileSpec, observation);

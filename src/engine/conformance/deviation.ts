@@ -1,4 +1,4 @@
-import type { Instructions } from "../../base/errors/remedy.js";
+import type { Instructions } from "../../base/errors/remedy.ts";
 
 /** One respect in which a cluster is not in the desired state, or that could not be observed. */
 export interface Deviation extends Partial<Omit<Instructions, "next">> {

@@ -1,8 +1,8 @@
 /** The desired state that a cluster is compared with, and the observations that are used. */
-import type { Connection } from "../../cluster-file/connection.js";
-import type { EndpointObservation, Observation } from "../observe/observation.js";
-import type { Spec } from "../../cluster-file/spec.js";
-import type { Goal } from "../plan/plan.js";
+import type { Connection } from "../../cluster-file/connection.ts";
+import type { EndpointObservation, Observation } from "../observe/observation.ts";
+import type { Spec } from "../../cluster-file/spec.ts";
+import type { Goal } from "../plan/plan.ts";
 
 export interface Expectation<C extends Connection = Spec> {
   /** The cluster file, with the former members of the operator's records; without one, the voters that were seen. */

@@ -3,22 +3,22 @@
  * "nothing to do", and how a run ends. No code is shared with the planning rules, so that each finds faults of the
  * other.
  */
-import { again, byHand, quorate } from "../../base/errors/advice.js";
-import { hasClusterFile, specBehind, type Connection } from "../../cluster-file/connection.js";
-import { adviceFor, platformOfCluster } from "../../platforms/of-cluster.js";
-import type { Plans } from "../../platforms/platform.js";
-import { needsHosts } from "../../cluster-file/needs-hosts.js";
-import type { Spec } from "../../cluster-file/spec.js";
-import { remainderDeviations, processDeviations, formerDeviations } from "./absent.js";
-import { configurationDeviations } from "./configuration.js";
-import { distinct, isByDropIn, type Deviation } from "./deviation.js";
-import type { Goal } from "../plan/plan.js";
-import type { Evidence, Expectation } from "./expectation.js";
-import { markerDeviations } from "./marked.js";
-import { membershipDeviations } from "./membership.js";
-import { apiServerDeviations, awaitsJoin, givenBackDeviations, podDeviations } from "./nodes.js";
-import { serviceDeviations } from "./members-serve.js";
-import { removalDeviations } from "./removed.js";
+import { again, byHand, quorate } from "../../base/errors/advice.ts";
+import { hasClusterFile, specBehind, type Connection } from "../../cluster-file/connection.ts";
+import { adviceFor, platformOfCluster } from "../../platforms/of-cluster.ts";
+import type { Plans } from "../../platforms/platform.ts";
+import { needsHosts } from "../../cluster-file/needs-hosts.ts";
+import type { Spec } from "../../cluster-file/spec.ts";
+import { remainderDeviations, processDeviations, formerDeviations } from "./absent.ts";
+import { configurationDeviations } from "./configuration.ts";
+import { distinct, isByDropIn, type Deviation } from "./deviation.ts";
+import type { Goal } from "../plan/plan.ts";
+import type { Evidence, Expectation } from "./expectation.ts";
+import { markerDeviations } from "./marked.ts";
+import { membershipDeviations } from "./membership.ts";
+import { apiServerDeviations, awaitsJoin, givenBackDeviations, podDeviations } from "./nodes.ts";
+import { serviceDeviations } from "./members-serve.ts";
+import { removalDeviations } from "./removed.ts";
 import {
   compactionDeviations,
   dataDeviations,
@@ -28,12 +28,12 @@ import {
   alarmDeviations,
   unreadableDeviations,
   unseenFileDeviations,
-} from "./upkeep.js";
-import { restoreDeviations, undoDeviations } from "./restored.js";
-import { recoveryDeviations } from "./recovered.js";
-import { userDeviations } from "./users.js";
-import { repairDeviations } from "./answers.js";
-import { memberStopDeviations } from "./member-stopped.js";
+} from "./upkeep.ts";
+import { restoreDeviations, undoDeviations } from "./restored.ts";
+import { recoveryDeviations } from "./recovered.ts";
+import { userDeviations } from "./users.ts";
+import { repairDeviations } from "./answers.ts";
+import { memberStopDeviations } from "./member-stopped.ts";
 
 type Check<C extends Connection = Spec> = (expected: Expectation<C>, evidence: Evidence) => Deviation[];
 

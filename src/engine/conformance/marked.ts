@@ -1,8 +1,8 @@
 /** The member markers that the adoption of a broken cluster was to write. */
-import { readMarker } from "../observe/member-marker.js";
-import { reachableHost } from "../observe/observation.js";
-import { deviates, notSeen, type Deviation } from "./deviation.js";
-import type { Evidence, Expectation } from "./expectation.js";
+import { readMarker } from "../observe/member-marker.ts";
+import { reachableHost } from "../observe/observation.ts";
+import { deviates, notSeen, type Deviation } from "./deviation.ts";
+import type { Evidence, Expectation } from "./expectation.ts";
 
 export function markerDeviations({ marked = [], clusterId }: Expectation, { observation }: Evidence): Deviation[] {
   const expected = `the marker of an adopted member of cluster ${clusterId}`;

@@ -1,9 +1,9 @@
 /** After `quorate stop MEMBER`: that member does not run, the hosts have the record, and the others serve. */
-import { reachableHost, type Observation } from "../observe/observation.js";
-import { stopsOn } from "../observe/stop-record.js";
-import { deviates, notSeen, transient, type Deviation } from "./deviation.js";
-import type { Evidence, Expectation } from "./expectation.js";
-import { serviceDeviations } from "./members-serve.js";
+import { reachableHost, type Observation } from "../observe/observation.ts";
+import { stopsOn } from "../observe/stop-record.ts";
+import { deviates, notSeen, transient, type Deviation } from "./deviation.ts";
+import type { Evidence, Expectation } from "./expectation.ts";
+import { serviceDeviations } from "./members-serve.ts";
 
 export function memberStopDeviations(expected: Expectation, { observation }: Evidence): Deviation[] {
   const { spec, only: [stopped] = [], leftAlone = [] } = expected;

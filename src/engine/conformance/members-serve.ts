@@ -1,8 +1,8 @@
 /** Whether the desired members serve as one cluster: they answer, have caught up, have one leader and are connected. */
-import type { MemberStatus } from "../../adapters/etcd/cluster.js";
-import { type EndpointObservation, type Observation, highest, servingIn } from "../observe/observation.js";
-import type { Connection } from "../../cluster-file/connection.js";
-import { deviates, notSeen, transient, type Deviation } from "./deviation.js";
+import type { MemberStatus } from "../../adapters/etcd/cluster.ts";
+import { type EndpointObservation, type Observation, highest, servingIn } from "../observe/observation.ts";
+import type { Connection } from "../../cluster-file/connection.ts";
+import { deviates, notSeen, transient, type Deviation } from "./deviation.ts";
 
 /** Log entries that a busy cluster may write between two answers, which are taken milliseconds apart. */
 const tolerableLag = 1_000n;

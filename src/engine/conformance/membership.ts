@@ -1,8 +1,8 @@
 /** etcd's member list: every member that answers lists exactly the desired members. */
-import type { ListedMember } from "../../adapters/etcd/cluster.js";
-import { type Observation, servingIn } from "../observe/observation.js";
-import type { MemberSpec, Spec } from "../../cluster-file/spec.js";
-import { deviates, notSeen, transient, type Deviation } from "./deviation.js";
+import type { ListedMember } from "../../adapters/etcd/cluster.ts";
+import { type Observation, servingIn } from "../observe/observation.ts";
+import type { MemberSpec, Spec } from "../../cluster-file/spec.ts";
+import { deviates, notSeen, transient, type Deviation } from "./deviation.ts";
 
 export function membershipDeviations(spec: Spec, { etcd }: Observation, held: readonly string[] = []): Deviation[] {
   const views = servingIn(etcd);

@@ -1,12 +1,12 @@
 /** The nodes of a cluster of kubeadm. Their manifests and certificates are not compared with anything. */
-import { byHand, quorate } from "../../base/errors/advice.js";
-import type { MemberSpec } from "../../cluster-file/spec.js";
-import { hasPlace } from "../../cluster-file/target.js";
-import { platformOfCluster } from "../../platforms/of-cluster.js";
-import { reachableHost, servingIn, type Observation } from "../observe/observation.js";
-import { newNodeFile } from "../observe/new-node.js";
-import { deviates, notSeen, transient, type Deviation } from "./deviation.js";
-import type { Evidence, Expectation } from "./expectation.js";
+import { byHand, quorate } from "../../base/errors/advice.ts";
+import type { MemberSpec } from "../../cluster-file/spec.ts";
+import { hasPlace } from "../../cluster-file/target.ts";
+import { platformOfCluster } from "../../platforms/of-cluster.ts";
+import { reachableHost, servingIn, type Observation } from "../observe/observation.ts";
+import { newNodeFile } from "../observe/new-node.ts";
+import { deviates, notSeen, transient, type Deviation } from "./deviation.ts";
+import type { Evidence, Expectation } from "./expectation.ts";
 
 /** A member is back when the API server on its node is ready. Nothing for other clusters. */
 export function apiServerDeviations({ spec, rebuild, only }: Expectation, { observation }: Evidence): Deviation[] {

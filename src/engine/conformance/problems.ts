@@ -1,7 +1,7 @@
 /** Deviations as the problems of a plan that has no steps. */
-import { isOverride, type Plan, type Problem } from "../plan/plan.js";
-import { isByDropIn, type Deviation } from "./deviation.js";
-import { adviceOf } from "../../base/errors/advised.js";
+import { isOverride, type Plan, type Problem } from "../plan/plan.ts";
+import { isByDropIn, type Deviation } from "./deviation.ts";
+import { adviceOf } from "../../base/errors/advised.ts";
 
 /** @param planned problems of a plan without steps; they replace deviations of the same member */
 export function problemsOf(deviations: readonly Deviation[], planned: readonly Problem[]): Problem[] {

@@ -1,11 +1,11 @@
 /** After a recovery: the members are one cluster that clients can reach, and nothing of the old one runs. */
-import { fenceAddress } from "../../cluster-file/fence.js";
-import { reachableHost, servingIn, type Observation } from "../observe/observation.js";
-import { deviates, notSeen, transient, type Deviation } from "./deviation.js";
-import type { Evidence, Expectation } from "./expectation.js";
-import { serviceDeviations } from "./members-serve.js";
-import { membershipDeviations } from "./membership.js";
-import { alarmDeviations } from "./upkeep.js";
+import { fenceAddress } from "../../cluster-file/fence.ts";
+import { reachableHost, servingIn, type Observation } from "../observe/observation.ts";
+import { deviates, notSeen, transient, type Deviation } from "./deviation.ts";
+import type { Evidence, Expectation } from "./expectation.ts";
+import { serviceDeviations } from "./members-serve.ts";
+import { membershipDeviations } from "./membership.ts";
+import { alarmDeviations } from "./upkeep.ts";
 
 export function recoveryDeviations(expected: Expectation, { observation }: Evidence): Deviation[] {
   const { spec, recovered, leftAlone = [] } = expected;

@@ -1,8 +1,8 @@
 /** Whether the members that were to be removed have left the member list, and the others still have a quorum. */
-import type { Connection } from "../../cluster-file/connection.js";
-import { servingIn, type ListedObservation } from "../observe/observation.js";
-import { deviates, notSeen, transient, type Deviation } from "./deviation.js";
-import type { Evidence, Expectation } from "./expectation.js";
+import type { Connection } from "../../cluster-file/connection.ts";
+import { servingIn, type ListedObservation } from "../observe/observation.ts";
+import { deviates, notSeen, transient, type Deviation } from "./deviation.ts";
+import type { Evidence, Expectation } from "./expectation.ts";
 
 export function removalDeviations({ goneIds = [] }: Expectation<Connection>, { observation }: Evidence): Deviation[] {
   const { etcd, listed }: ListedObservation = observation;

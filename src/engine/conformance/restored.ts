@@ -1,9 +1,9 @@
 /** After a restore: the members, and what a reboot would start, are the new cluster at a revision that is high enough. */
-import { readMarker } from "../observe/member-marker.js";
-import { reachableHost } from "../observe/observation.js";
-import { deviates, notSeen, type Deviation } from "./deviation.js";
-import type { Evidence, Expectation } from "./expectation.js";
-import { serviceDeviations } from "./members-serve.js";
+import { readMarker } from "../observe/member-marker.ts";
+import { reachableHost } from "../observe/observation.ts";
+import { deviates, notSeen, type Deviation } from "./deviation.ts";
+import type { Evidence, Expectation } from "./expectation.ts";
+import { serviceDeviations } from "./members-serve.ts";
 
 export function restoreDeviations({ spec, restored }: Expectation, { observation }: Evidence): Deviation[] {
   if (restored === undefined) return [notSeen(undefined, "a restored cluster", "no restore was named")];

@@ -1,9 +1,9 @@
 /** The links and the copy of the CA on one host. What others have put at these paths is for the plan to report. */
-import type { Reachable } from "../../adapters/host/host.js";
-import { linksIn, sharedPaths } from "../../cluster-file/shared-paths.js";
-import type { MemberSpec, Spec } from "../../cluster-file/spec.js";
-import { linkTarget, obstacleTo, ownLinks } from "../observe/shared-files.js";
-import { deviates, type Deviation } from "./deviation.js";
+import type { Reachable } from "../../adapters/host/host.ts";
+import { linksIn, sharedPaths } from "../../cluster-file/shared-paths.ts";
+import type { MemberSpec, Spec } from "../../cluster-file/spec.ts";
+import { linkTarget, obstacleTo, ownLinks } from "../observe/shared-files.ts";
+import { deviates, type Deviation } from "./deviation.ts";
 
 export function sharedFileDeviations(spec: Spec, member: MemberSpec, version: string, host: Reachable): Deviation[] {
   const missing = sharedPaths(member.paths).filter((path) => obstacleTo(path, host) === undefined);

@@ -1,6 +1,6 @@
-import { everyone, type Spec } from "../../cluster-file/spec.js";
-import { type Observation, servingIn } from "../observe/observation.js";
-import type { UnexpectedMember } from "./expectation.js";
+import { everyone, type Spec } from "../../cluster-file/spec.ts";
+import { type Observation, servingIn } from "../observe/observation.ts";
+import type { UnexpectedMember } from "./expectation.ts";
 
 interface UnexpectedEntry extends UnexpectedMember {
   readonly id: string;

@@ -1,11 +1,11 @@
 /** The expected results of renewing certificates and maintaining the database. */
-import { again, byHand, joined, quorate, repeating, withBlank, withFile } from "../../base/errors/advice.js";
-import type { Remedy } from "../../base/errors/remedy.js";
-import { generally } from "../../base/errors/instructions.js";
-import type { Connection } from "../../cluster-file/connection.js";
-import { type Observation, servingIn } from "../observe/observation.js";
-import { deviates, notSeen, type Deviation, transient } from "./deviation.js";
-import type { Evidence, Expectation } from "./expectation.js";
+import { again, byHand, joined, quorate, repeating, withBlank, withFile } from "../../base/errors/advice.ts";
+import type { Remedy } from "../../base/errors/remedy.ts";
+import { generally } from "../../base/errors/instructions.ts";
+import type { Connection } from "../../cluster-file/connection.ts";
+import { type Observation, servingIn } from "../observe/observation.ts";
+import { deviates, notSeen, type Deviation, transient } from "./deviation.ts";
+import type { Evidence, Expectation } from "./expectation.ts";
 
 export function renewalDeviations({ spec, only }: Expectation, { trust, hosts }: Observation): Deviation[] {
   return spec.members.flatMap(({ name }): Deviation[] => {

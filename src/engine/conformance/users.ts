@@ -1,7 +1,7 @@
 /** Users and roles, when the file names any. */
-import type { Observation } from "../observe/observation.js";
-import type { Spec } from "../../cluster-file/spec.js";
-import { deviates, notSeen, transient, type Deviation } from "./deviation.js";
+import type { Observation } from "../observe/observation.ts";
+import type { Spec } from "../../cluster-file/spec.ts";
+import { deviates, notSeen, transient, type Deviation } from "./deviation.ts";
 
 export function userDeviations({ auth: desired }: Spec, { auth: observed }: Observation): Deviation[] {
   if (desired === undefined) return [];

@@ -1,8 +1,8 @@
 /** What is lost when the cluster continues from one copy. */
-import { requestIn, type LoggedRequest } from "../../adapters/etcd/wal/requests.js";
-import { highest } from "../observe/observation.js";
-import { isOfOtherHistory, isReadToEnd, isUsable, type Copy } from "./copy.js";
-import { appliedOf, committedFor, endOf, keepOf, logOf, reachOf, wouldLead } from "./rank.js";
+import { requestIn, type LoggedRequest } from "../../adapters/etcd/wal/requests.ts";
+import { highest } from "../observe/observation.ts";
+import { isOfOtherHistory, isReadToEnd, isUsable, type Copy } from "./copy.ts";
+import { appliedOf, committedFor, endOf, keepOf, logOf, reachOf, wouldLead } from "./rank.ts";
 
 export interface Continuation {
   /** Index of the last entry that is kept. */

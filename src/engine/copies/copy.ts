@@ -1,7 +1,7 @@
 /** What is known of one member's data: its database, its write-ahead log (WAL), and the names of its snapshots. */
-import type { KvHash, ListedMember } from "../../adapters/etcd/cluster.js";
-import type { LogPosition, RaftLog } from "../../adapters/etcd/wal/raft-log.js";
-import { isWrite } from "../../adapters/etcd/wal/requests.js";
+import type { KvHash, ListedMember } from "../../adapters/etcd/cluster.ts";
+import type { LogPosition, RaftLog } from "../../adapters/etcd/wal/raft-log.ts";
+import { isWrite } from "../../adapters/etcd/wal/requests.ts";
 
 /** What is absent was not read. */
 export interface Copy {

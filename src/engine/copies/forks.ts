@@ -2,13 +2,13 @@
  * A member that was restored by hand, or forced into a cluster of its own, goes on alone, while the others keep their
  * data. Each side may then have writes that the other lacks, so only the operator can choose.
  */
-import { compareLineage } from "../../data/lineage/compare.js";
-import type { DataIdentity } from "../../data/lineage/identity.js";
-import { highest } from "../observe/observation.js";
-import { isAlone, type Copy, type Store } from "./copy.js";
-import { overlapWith, walOf, type Kept } from "./history.js";
-import { endOf } from "./rank.js";
-import { setAsideOf } from "./set-aside.js";
+import { compareLineage } from "../../data/lineage/compare.ts";
+import type { DataIdentity } from "../../data/lineage/identity.ts";
+import { highest } from "../observe/observation.ts";
+import { isAlone, type Copy, type Store } from "./copy.ts";
+import { overlapWith, walOf, type Kept } from "./history.ts";
+import { endOf } from "./rank.ts";
+import { setAsideOf } from "./set-aside.ts";
 
 export type Side<Some extends Copy = Copy> = readonly (Some & { readonly store: Store })[];
 

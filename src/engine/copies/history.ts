@@ -1,10 +1,10 @@
 /** Whether the data that a cluster keeps has the history of another copy. */
-import { digestAt } from "../../adapters/etcd/wal/entry-trail.js";
-import { isAgreedRemoval } from "../../adapters/etcd/wal/member-changes.js";
-import type { RaftLog } from "../../adapters/etcd/wal/raft-log.js";
-import { highest } from "../observe/observation.js";
-import { isAlone, isOfOtherHistory, type Copy } from "./copy.js";
-import { lower, membersOf } from "./rank.js";
+import { digestAt } from "../../adapters/etcd/wal/entry-trail.ts";
+import { isAgreedRemoval } from "../../adapters/etcd/wal/member-changes.ts";
+import type { RaftLog } from "../../adapters/etcd/wal/raft-log.ts";
+import { highest } from "../observe/observation.ts";
+import { isAlone, isOfOtherHistory, type Copy } from "./copy.ts";
+import { lower, membersOf } from "./rank.ts";
 
 /** The data with which a cluster goes on. */
 export interface Kept {

@@ -1,12 +1,12 @@
 /** The one decision about copies of a cluster's data: their ranking, their fork, and what each choice loses. Pure. */
-import { highest } from "../observe/observation.js";
-import { continuationFrom, type Continuation } from "./continuation.js";
-import { hasNoKeys, type Copy } from "./copy.js";
-import { forkAmong, keptIn, type Fork } from "./forks.js";
-import type { Kept } from "./history.js";
-import { ranked } from "./rank.js";
-import { revertingTo, type Reverting, type Snapshot } from "./reverting.js";
-import { setAsideOf, type SetAside } from "./set-aside.js";
+import { highest } from "../observe/observation.ts";
+import { continuationFrom, type Continuation } from "./continuation.ts";
+import { hasNoKeys, type Copy } from "./copy.ts";
+import { forkAmong, keptIn, type Fork } from "./forks.ts";
+import type { Kept } from "./history.ts";
+import { ranked } from "./rank.ts";
+import { revertingTo, type Reverting, type Snapshot } from "./reverting.ts";
+import { setAsideOf, type SetAside } from "./set-aside.ts";
 
 export interface CopiesVerdict<Some extends Copy> {
   /** Those from which a cluster can continue, the most advanced first. */

@@ -1,11 +1,11 @@
 /** How far each copy reaches, and which one is the most advanced. */
-import type { ListedMember } from "../../adapters/etcd/cluster.js";
-import { afterChanges } from "../../adapters/etcd/wal/member-changes.js";
-import type { RaftLog } from "../../adapters/etcd/wal/raft-log.js";
-import { emptyLog } from "../../adapters/etcd/wal/read-log.js";
-import { highest } from "../observe/observation.js";
-import { quorumOf } from "../observe/quorum.js";
-import { hasSegment, isCandidate, isOfOtherHistory, isUsable, type Copy } from "./copy.js";
+import type { ListedMember } from "../../adapters/etcd/cluster.ts";
+import { afterChanges } from "../../adapters/etcd/wal/member-changes.ts";
+import type { RaftLog } from "../../adapters/etcd/wal/raft-log.ts";
+import { emptyLog } from "../../adapters/etcd/wal/read-log.ts";
+import { highest } from "../observe/observation.ts";
+import { quorumOf } from "../observe/quorum.ts";
+import { hasSegment, isCandidate, isOfOtherHistory, isUsable, type Copy } from "./copy.ts";
 
 /** A copy that is known only from its API reaches as far as its database. */
 export const logOf = ({ log }: Copy): RaftLog => log ?? emptyLog();

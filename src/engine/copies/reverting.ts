@@ -1,5 +1,5 @@
 /** What is lost when a snapshot takes the place of all copies. Clients write until the members stop. */
-import { hasNoKeys, type Copy } from "./copy.js";
+import { hasNoKeys, type Copy } from "./copy.ts";
 
 /** A file that is no backup does not tell its cluster. */
 export interface Snapshot {

@@ -1,5 +1,5 @@
-import type { MemberStatus } from "../../adapters/etcd/cluster.js";
-import type { Copy } from "./copy.js";
+import type { MemberStatus } from "../../adapters/etcd/cluster.ts";
+import type { Copy } from "./copy.ts";
 
 /** What the status of a running member tells of its data. */
 export const servedCopy = (name: string, status: MemberStatus): Copy => ({

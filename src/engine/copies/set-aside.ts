@@ -1,9 +1,9 @@
 /** Which writes are only in a copy that a repair moves aside. Unknown is never nothing. */
-import { isWrite, requestIn, type LoggedRequest } from "../../adapters/etcd/wal/requests.js";
-import { highest } from "../observe/observation.js";
-import { beginsWithRestore, isAlone, isBlank, isReadToEnd, type Copy, type StoredWrite } from "./copy.js";
-import { dependentWitnesses, isMemberOf, overlapWith, walOf, type Kept } from "./history.js";
-import { appliedOf, commitOf, endOf } from "./rank.js";
+import { isWrite, requestIn, type LoggedRequest } from "../../adapters/etcd/wal/requests.ts";
+import { highest } from "../observe/observation.ts";
+import { beginsWithRestore, isAlone, isBlank, isReadToEnd, type Copy, type StoredWrite } from "./copy.ts";
+import { dependentWitnesses, isMemberOf, overlapWith, walOf, type Kept } from "./history.ts";
+import { appliedOf, commitOf, endOf } from "./rank.ts";
 
 export interface SetAside {
   readonly name: string;

@@ -2,13 +2,13 @@
  * Whether a short sample is enough. No list of signs decides that, but the judges: they get the sample as it is, and as
  * a longer one could have turned out. Pure.
  */
-import { diagnose } from "./diagnose.js";
-import type { Diagnosis } from "./diagnosis.js";
-import type { MetricsReading } from "./evidence/api-evidence.js";
-import type { ClusterEvidence, MemberEvidence } from "./evidence/cluster-evidence.js";
-import { noValues } from "./evidence/metrics-reading.js";
-import { everyJudge } from "./judges/every-judge.js";
-import { isQuickNow } from "./judges/slow/reads.js";
+import { diagnose } from "./diagnose.ts";
+import type { Diagnosis } from "./diagnosis.ts";
+import type { MetricsReading } from "./evidence/api-evidence.ts";
+import type { ClusterEvidence, MemberEvidence } from "./evidence/cluster-evidence.ts";
+import { noValues } from "./evidence/metrics-reading.ts";
+import { everyJudge } from "./judges/every-judge.ts";
+import { isQuickNow } from "./judges/slow/reads.ts";
 
 /** Over twice the full sample, since a short one may have missed its share of the events. */
 const projectedMs = 8_000;

@@ -1,14 +1,14 @@
 /** What people try first in an outage, such as a restart, where it can destroy the only copy of the data. Pure. */
-import { namesText } from "../../base/errors/advice.js";
-import { isInPod } from "../../platforms/signs.js";
-import { quorumOf } from "../observe/quorum.js";
-import type { Caution } from "./diagnosis.js";
-import type { ClusterEvidence } from "./evidence/cluster-evidence.js";
-import { installedOf, namesIn } from "./judges/of-observed.js";
-import { mayHaveOwnWrites } from "./loss.js";
-import { statesIn, wreckIn, type Seated } from "./members/wreck-in-evidence.js";
-import { platformOf, siteOf } from "./site-of.js";
-import type { UnsafeData } from "../../cluster-file/unsafe-data.js";
+import { namesText } from "../../base/errors/advice.ts";
+import { isInPod } from "../../platforms/signs.ts";
+import { quorumOf } from "../observe/quorum.ts";
+import type { Caution } from "./diagnosis.ts";
+import type { ClusterEvidence } from "./evidence/cluster-evidence.ts";
+import { installedOf, namesIn } from "./judges/of-observed.ts";
+import { mayHaveOwnWrites } from "./loss.ts";
+import { statesIn, wreckIn, type Seated } from "./members/wreck-in-evidence.ts";
+import { platformOf, siteOf } from "./site-of.ts";
+import type { UnsafeData } from "../../cluster-file/unsafe-data.ts";
 
 export const cautionsIn = (evidence: ClusterEvidence): Caution[] =>
   [scriptDeletesData, scriptRestoresSnapshot, dataInContainer, dataInMemory].flatMap((check) => check(evidence) ?? []);

@@ -1,7 +1,7 @@
 /** "Certain" and "do not restore" hold only while nothing else in the evidence speaks against them. Pure. */
-import type { ClusterEvidence } from "./evidence/cluster-evidence.js";
-import type { Finding } from "./finding.js";
-import { isOutage } from "./rank.js";
+import type { ClusterEvidence } from "./evidence/cluster-evidence.ts";
+import type { Finding } from "./finding.ts";
+import { isOutage } from "./rank.ts";
 
 export interface Doubts {
   /** All faults that last. */

@@ -1,11 +1,11 @@
 /** The members' copies of the data, as far as the evidence shows them. It has no entry of a WAL. Pure. */
-import type { ListedMember } from "../../adapters/etcd/cluster.js";
-import type { RaftLog } from "../../adapters/etcd/wal/raft-log.js";
-import { emptyLog } from "../../adapters/etcd/wal/read-log.js";
-import type { Copy, Damage, Store } from "../copies/copy.js";
-import type { StatusEvidence } from "./evidence/api-evidence.js";
-import type { ClusterEvidence, MemberEvidence } from "./evidence/cluster-evidence.js";
-import type { DamageEvidence, FilesEvidence } from "./evidence/data-evidence.js";
+import type { ListedMember } from "../../adapters/etcd/cluster.ts";
+import type { RaftLog } from "../../adapters/etcd/wal/raft-log.ts";
+import { emptyLog } from "../../adapters/etcd/wal/read-log.ts";
+import type { Copy, Damage, Store } from "../copies/copy.ts";
+import type { StatusEvidence } from "./evidence/api-evidence.ts";
+import type { ClusterEvidence, MemberEvidence } from "./evidence/cluster-evidence.ts";
+import type { DamageEvidence, FilesEvidence } from "./evidence/data-evidence.ts";
 
 export function copyOf(member: MemberEvidence, evidence: ClusterEvidence): Copy {
   const { name, id, clusterId, api, data } = member;

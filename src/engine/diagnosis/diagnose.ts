@@ -1,20 +1,20 @@
 /** Runs every judge on the evidence, and decides the answer. Pure. */
-import { instructionsFor } from "../../platforms/instructions.js";
-import { cautionsIn } from "./cautions.js";
-import { earned } from "./certainty.js";
-import type { ClusterEvidence, SourceReport } from "./evidence/cluster-evidence.js";
-import { namesIn } from "./judges/of-observed.js";
-import { withoutEffectsOfLoss } from "./members/after-loss.js";
-import { platformOf, siteOf } from "./site-of.js";
-import { stateOf, summaryOf } from "./state.js";
-import type { Diagnosis } from "./diagnosis.js";
-import { everyJudge } from "./judges/every-judge.js";
-import type { Finding, Judge } from "./finding.js";
-import { findingsIn, ranked, withoutConsequences, withoutGeneral } from "./rank.js";
-import { withRestartsLast } from "./restart-last.js";
-import { withSavedCauses } from "./saved-causes.js";
-import { stepToKnowMore, unexplainedSigns } from "./unexplained.js";
-import { unusedLines } from "./unused-lines.js";
+import { instructionsFor } from "../../platforms/instructions.ts";
+import { cautionsIn } from "./cautions.ts";
+import { earned } from "./certainty.ts";
+import type { ClusterEvidence, SourceReport } from "./evidence/cluster-evidence.ts";
+import { namesIn } from "./judges/of-observed.ts";
+import { withoutEffectsOfLoss } from "./members/after-loss.ts";
+import { platformOf, siteOf } from "./site-of.ts";
+import { stateOf, summaryOf } from "./state.ts";
+import type { Diagnosis } from "./diagnosis.ts";
+import { everyJudge } from "./judges/every-judge.ts";
+import type { Finding, Judge } from "./finding.ts";
+import { findingsIn, ranked, withoutConsequences, withoutGeneral } from "./rank.ts";
+import { withRestartsLast } from "./restart-last.ts";
+import { withSavedCauses } from "./saved-causes.ts";
+import { stepToKnowMore, unexplainedSigns } from "./unexplained.ts";
+import { unusedLines } from "./unused-lines.ts";
 
 export function diagnose(evidence: ClusterEvidence, judges: readonly Judge[] = everyJudge): Diagnosis {
   const judged = withSavedCauses(evidence, findingsIn(evidence, judges), judges);

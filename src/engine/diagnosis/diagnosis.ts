@@ -1,7 +1,7 @@
 /** The answer to "why". Plain JSON, and types only. */
-import type { Instructions } from "../../base/errors/remedy.js";
-import type { SourceReport } from "./evidence/cluster-evidence.js";
-import type { Finding } from "./finding.js";
+import type { Instructions } from "../../base/errors/remedy.ts";
+import type { SourceReport } from "./evidence/cluster-evidence.ts";
+import type { Finding } from "./finding.ts";
 
 export interface Diagnosis {
   /**

@@ -1,15 +1,15 @@
 /** Asks the judges why etcd ended, for messages about one member. The exit status does not show the cause. */
-import type { Instructions, Remedy } from "../../base/errors/remedy.js";
-import { again } from "../../base/errors/advice.js";
-import { everyone, type MemberSpec, type Spec } from "../../cluster-file/spec.js";
-import { instructionsFor } from "../../platforms/instructions.js";
-import { deniedTo } from "./judges/ending/permission-denied.js";
-import type { ClusterEvidence, MemberEvidence } from "./evidence/cluster-evidence.js";
-import { digestLines } from "./evidence/log/digest/digest-lines.js";
-import { evidenceOf, type Observed } from "./evidence/of-observation.js";
-import { serviceOf } from "./evidence/of-installation.js";
-import { endOf } from "./judges/of-hosts.js";
-import { siteOf } from "./site-of.js";
+import type { Instructions, Remedy } from "../../base/errors/remedy.ts";
+import { again } from "../../base/errors/advice.ts";
+import { everyone, type MemberSpec, type Spec } from "../../cluster-file/spec.ts";
+import { instructionsFor } from "../../platforms/instructions.ts";
+import { deniedTo } from "./judges/ending/permission-denied.ts";
+import type { ClusterEvidence, MemberEvidence } from "./evidence/cluster-evidence.ts";
+import { digestLines } from "./evidence/log/digest/digest-lines.ts";
+import { evidenceOf, type Observed } from "./evidence/of-observation.ts";
+import { serviceOf } from "./evidence/of-installation.ts";
+import { endOf } from "./judges/of-hosts.ts";
+import { siteOf } from "./site-of.ts";
 
 export interface EtcdFailure extends Instructions {
   /** A clause that continues a message about the member, such as "its disk is full". */

@@ -1,7 +1,7 @@
 /** Puts causes into the message and the next step of a failure. */
-import type { Instructions } from "../../base/errors/remedy.js";
-import { instructionsFor } from "../../platforms/instructions.js";
-import type { Cause } from "../observe/verdict.js";
+import type { Instructions } from "../../base/errors/remedy.ts";
+import { instructionsFor } from "../../platforms/instructions.ts";
+import type { Cause } from "../observe/verdict.ts";
 
 export interface Explanation extends Partial<Instructions> {
   /** One or more sentences, without the last full stop. */

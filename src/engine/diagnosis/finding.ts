@@ -1,7 +1,7 @@
 /** A cause as `doctor` reports it, and the judge that finds it. Types only. */
-import type { Instructions } from "../../base/errors/remedy.js";
-import type { ClusterEvidence } from "./evidence/cluster-evidence.js";
-import type { Cause } from "../observe/verdict.js";
+import type { Instructions } from "../../base/errors/remedy.ts";
+import type { ClusterEvidence } from "./evidence/cluster-evidence.ts";
+import type { Cause } from "../observe/verdict.ts";
 
 /** Plain JSON. `members` are those at fault, not those that suffer. The texts may contain outside text. */
 export interface Finding extends Omit<Cause, keyof Instructions>, Instructions {

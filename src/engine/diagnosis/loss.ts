@@ -1,17 +1,17 @@
 /** Puts into words what a remedy gives up, by the verdict on the copies. Pure. */
-import { count } from "../../base/errors/count.js";
-import { byHand, command, namesText, onlyIf } from "../../base/errors/advice.js";
-import type { Remedy } from "../../base/errors/remedy.js";
-import type { Copy } from "../copies/copy.js";
-import { judgeCopies } from "../copies/judge-copies.js";
-import { copyOf } from "./copies-in.js";
-import { hasRepairs } from "./evidence/access.js";
-import type { ClusterEvidence, MemberEvidence } from "./evidence/cluster-evidence.js";
-import type { Found } from "./finding.js";
-import { ledMembers } from "./judges/ending/others.js";
-import { rosterOf, type Peer } from "./judges/peers/roster.js";
-import { isEmpty, isRebuiltFromWal, revisionOf, wasForced } from "./judges/copies.js";
-import { dataDirOf } from "./site-of.js";
+import { count } from "../../base/errors/count.ts";
+import { byHand, command, namesText, onlyIf } from "../../base/errors/advice.ts";
+import type { Remedy } from "../../base/errors/remedy.ts";
+import type { Copy } from "../copies/copy.ts";
+import { judgeCopies } from "../copies/judge-copies.ts";
+import { copyOf } from "./copies-in.ts";
+import { hasRepairs } from "./evidence/access.ts";
+import type { ClusterEvidence, MemberEvidence } from "./evidence/cluster-evidence.ts";
+import type { Found } from "./finding.ts";
+import { ledMembers } from "./judges/ending/others.ts";
+import { rosterOf, type Peer } from "./judges/peers/roster.ts";
+import { isEmpty, isRebuiltFromWal, revisionOf, wasForced } from "./judges/copies.ts";
+import { dataDirOf } from "./site-of.ts";
 
 export interface Loss {
   /** A clause, such as "nothing: m3 has no data". */

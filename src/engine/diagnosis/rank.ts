@@ -1,13 +1,13 @@
 /** Asks the judges, leaves out the findings that others explain, and puts the likeliest root cause first. Pure. */
-import { instructionsFor } from "../../platforms/instructions.js";
-import type { ClusterEvidence } from "./evidence/cluster-evidence.js";
-import type { Finding, Judge } from "./finding.js";
-import { withLoss } from "./loss.js";
-import { withTriage } from "./members/advised-repair.js";
-import { withoutRefused } from "./refused-repair.js";
-import { siteOf } from "./site-of.js";
-import { withWritableDisks } from "./room-first.js";
-import { afterUnfinished } from "./unfinished-first.js";
+import { instructionsFor } from "../../platforms/instructions.ts";
+import type { ClusterEvidence } from "./evidence/cluster-evidence.ts";
+import type { Finding, Judge } from "./finding.ts";
+import { withLoss } from "./loss.ts";
+import { withTriage } from "./members/advised-repair.ts";
+import { withoutRefused } from "./refused-repair.ts";
+import { siteOf } from "./site-of.ts";
+import { withWritableDisks } from "./room-first.ts";
+import { afterUnfinished } from "./unfinished-first.ts";
 
 export function findingsIn(evidence: ClusterEvidence, judges: readonly Judge[]): Finding[] {
   const site = siteOf(evidence);

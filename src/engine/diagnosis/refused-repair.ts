@@ -1,7 +1,7 @@
 /** doctor advises no command whose plan is refused, and names the obstacle in its place. Pure. */
-import { byHand, quorate, withBlank } from "../../base/errors/advice.js";
-import type { ByHand, Remedy } from "../../base/errors/remedy.js";
-import type { ClusterEvidence, RefusalEvidence } from "./evidence/cluster-evidence.js";
+import { byHand, quorate, withBlank } from "../../base/errors/advice.ts";
+import type { ByHand, Remedy } from "../../base/errors/remedy.ts";
+import type { ClusterEvidence, RefusalEvidence } from "./evidence/cluster-evidence.ts";
 
 const ofData: readonly Remedy["kind"][] = ["replace-member", "add-member", "promote-member", "recover", "restore"];
 

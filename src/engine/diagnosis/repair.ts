@@ -1,19 +1,19 @@
 /** What quorate carries out by itself, or why it does not act. The triage chooses the repair of members. Pure. */
-import type { Remedy } from "../../base/errors/remedy.js";
-import { userIdOf } from "../../platforms/plain/owner.js";
-import { keeps } from "../../platforms/platform.js";
-import type { Diagnosis } from "./diagnosis.js";
-import { hasRepairs } from "./evidence/access.js";
-import type { ClusterEvidence, MemberEvidence, RefusalEvidence } from "./evidence/cluster-evidence.js";
-import type { Finding } from "./finding.js";
-import { isEmpty } from "./judges/copies.js";
-import { isLed } from "./judges/of-observed.js";
-import { raisersOf } from "./judges/space/fullness.js";
-import { mayHaveOwnWrites, memberNamed } from "./loss.js";
-import { hasServed, jobFor } from "./members/advised-repair.js";
-import { triageOf, wreckIn } from "./members/wreck-in-evidence.js";
-import { isOutage } from "./rank.js";
-import { platformOf } from "./site-of.js";
+import type { Remedy } from "../../base/errors/remedy.ts";
+import { userIdOf } from "../../platforms/plain/owner.ts";
+import { keeps } from "../../platforms/platform.ts";
+import type { Diagnosis } from "./diagnosis.ts";
+import { hasRepairs } from "./evidence/access.ts";
+import type { ClusterEvidence, MemberEvidence, RefusalEvidence } from "./evidence/cluster-evidence.ts";
+import type { Finding } from "./finding.ts";
+import { isEmpty } from "./judges/copies.ts";
+import { isLed } from "./judges/of-observed.ts";
+import { raisersOf } from "./judges/space/fullness.ts";
+import { mayHaveOwnWrites, memberNamed } from "./loss.ts";
+import { hasServed, jobFor } from "./members/advised-repair.ts";
+import { triageOf, wreckIn } from "./members/wreck-in-evidence.ts";
+import { isOutage } from "./rank.ts";
+import { platformOf } from "./site-of.ts";
 
 /** What is done. Each is a job of the library, with its own survey, plan, guards and lock. */
 export type RepairAction =

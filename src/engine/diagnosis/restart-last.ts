@@ -1,11 +1,11 @@
 /** No start or restart of a member is advised before the steps of another finding that this start needs. Pure. */
-import { byHand, namesText, quorate } from "../../base/errors/advice.js";
-import type { Way } from "../../base/errors/instructions.js";
-import type { Remedy } from "../../base/errors/remedy.js";
-import { instructionsFor, wayAt } from "../../platforms/instructions.js";
-import type { Site } from "../../platforms/site.js";
-import type { Finding } from "./finding.js";
-import { isOutage } from "./rank.js";
+import { byHand, namesText, quorate } from "../../base/errors/advice.ts";
+import type { Way } from "../../base/errors/instructions.ts";
+import type { Remedy } from "../../base/errors/remedy.ts";
+import { instructionsFor, wayAt } from "../../platforms/instructions.ts";
+import type { Site } from "../../platforms/site.ts";
+import type { Finding } from "./finding.ts";
+import { isOutage } from "./rank.ts";
 
 /**
  * Orders ranked findings so that their steps can be followed from the top. What a start needs moves ahead of the finding

@@ -1,9 +1,9 @@
 /** No repair that writes a member's data is advised before its disk can be written. Pure. */
-import { otherwise } from "../../base/errors/advice.js";
-import type { Remedy } from "../../base/errors/remedy.js";
-import type { ClusterEvidence, MemberEvidence } from "./evidence/cluster-evidence.js";
-import { isLed } from "./judges/of-observed.js";
-import { mendDisks, unwritableDisks } from "./judges/space/sick-disks.js";
+import { otherwise } from "../../base/errors/advice.ts";
+import type { Remedy } from "../../base/errors/remedy.ts";
+import type { ClusterEvidence, MemberEvidence } from "./evidence/cluster-evidence.ts";
+import { isLed } from "./judges/of-observed.ts";
+import { mendDisks, unwritableDisks } from "./judges/space/sick-disks.ts";
 
 /** Puts the mending of each full or read-only disk before the first remedy that would write data to it. */
 export function withWritableDisks(remedies: readonly Remedy[], evidence: ClusterEvidence): readonly Remedy[] {

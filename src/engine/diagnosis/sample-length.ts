@@ -1,6 +1,6 @@
 /** How long doctor has watched the members. Pure. */
-import type { ClusterEvidence } from "./evidence/cluster-evidence.js";
-import { intervalMs } from "./judges/metrics.js";
+import type { ClusterEvidence } from "./evidence/cluster-evidence.ts";
+import { intervalMs } from "./judges/metrics.ts";
 
 export const fullSampleMs = 3_500;
 

@@ -1,10 +1,10 @@
 /** A bundle of an earlier release lacks the evidence for some judges, and has their results in its verdict. Pure. */
-import { byHand } from "../../base/errors/advice.js";
-import type { Cause } from "../observe/verdict.js";
-import type { ClusterEvidence } from "./evidence/cluster-evidence.js";
-import type { Finding, Judge } from "./finding.js";
-import { asFound } from "./judges/of-observed.js";
-import { isOutage } from "./rank.js";
+import { byHand } from "../../base/errors/advice.ts";
+import type { Cause } from "../observe/verdict.ts";
+import type { ClusterEvidence } from "./evidence/cluster-evidence.ts";
+import type { Finding, Judge } from "./finding.ts";
+import { asFound } from "./judges/of-observed.ts";
+import { isOutage } from "./rank.ts";
 
 export function withSavedCauses(evidence: ClusterEvidence, judged: Finding[], judges: readonly Judge[]): Finding[] {
   const saved = evidence.login === undefined ? (evidence.verdict?.causes ?? []) : [];

@@ -1,11 +1,11 @@
 /** What the evidence tells a platform. Pure. */
-import { wordsOfFlags } from "../../base/errors/advice.js";
-import { platformAt } from "../../platforms/every-platform.js";
-import type { Platform } from "../../platforms/platform.js";
-import type { Origin, Site, SiteMember } from "../../platforms/site.js";
-import type { ClusterEvidence, MemberEvidence } from "./evidence/cluster-evidence.js";
-import { isAbsent, lastingEnd } from "./judges/ending/runs.js";
-import { rosterOf, type Peer } from "./judges/peers/roster.js";
+import { wordsOfFlags } from "../../base/errors/advice.ts";
+import { platformAt } from "../../platforms/every-platform.ts";
+import type { Platform } from "../../platforms/platform.ts";
+import type { Origin, Site, SiteMember } from "../../platforms/site.ts";
+import type { ClusterEvidence, MemberEvidence } from "./evidence/cluster-evidence.ts";
+import { isAbsent, lastingEnd } from "./judges/ending/runs.ts";
+import { rosterOf, type Peer } from "./judges/peers/roster.ts";
 
 export function siteOf(evidence: ClusterEvidence): Site {
   const { access, at } = evidence;

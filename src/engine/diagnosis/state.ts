@@ -1,8 +1,8 @@
 /** The state of a diagnosis, and its summary. Pure. */
-import type { Diagnosis } from "./diagnosis.js";
-import type { ClusterEvidence, MemberEvidence } from "./evidence/cluster-evidence.js";
-import { eventsOf, linesIn } from "./judges/log-events.js";
-import { hasOnlyStrays } from "./judges/stray-endpoints.js";
+import type { Diagnosis } from "./diagnosis.ts";
+import type { ClusterEvidence, MemberEvidence } from "./evidence/cluster-evidence.ts";
+import { eventsOf, linesIn } from "./judges/log-events.ts";
+import { hasOnlyStrays } from "./judges/stray-endpoints.ts";
 
 type Answer = Pick<Diagnosis, "findings" | "unexplained" | "obstacles">;
 

@@ -1,16 +1,16 @@
 /** The signs of trouble that no finding accounts for, and how to learn more. Pure. */
-import { byHand, namesText, quorate } from "../../base/errors/advice.js";
-import type { Remedy } from "../../base/errors/remedy.js";
-import type { ClusterEvidence, MemberEvidence, SourceReport } from "./evidence/cluster-evidence.js";
-import type { ClusterVerdict } from "../observe/verdict.js";
-import type { Finding } from "./finding.js";
-import { hasRecovered } from "./judges/ending/runs.js";
-import { eventsOfLastRun } from "./judges/log-events.js";
-import { isOnlyInSettings } from "./judges/peers/roster.js";
-import { hasOnlyStrays } from "./judges/stray-endpoints.js";
-import { signsOfUnrest, unusedLines } from "./unused-lines.js";
-import { isOutage } from "./rank.js";
-import { judgeNamed } from "./judges/every-judge.js";
+import { byHand, namesText, quorate } from "../../base/errors/advice.ts";
+import type { Remedy } from "../../base/errors/remedy.ts";
+import type { ClusterEvidence, MemberEvidence, SourceReport } from "./evidence/cluster-evidence.ts";
+import type { ClusterVerdict } from "../observe/verdict.ts";
+import type { Finding } from "./finding.ts";
+import { hasRecovered } from "./judges/ending/runs.ts";
+import { eventsOfLastRun } from "./judges/log-events.ts";
+import { isOnlyInSettings } from "./judges/peers/roster.ts";
+import { hasOnlyStrays } from "./judges/stray-endpoints.ts";
+import { signsOfUnrest, unusedLines } from "./unused-lines.ts";
+import { isOutage } from "./rank.ts";
+import { judgeNamed } from "./judges/every-judge.ts";
 
 /** Most of a member's timed reads took this long, which a single stall does not cause. */
 const slowReadMs = 1_000;

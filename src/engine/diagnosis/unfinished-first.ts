@@ -1,9 +1,9 @@
 /** While a restore or a recovery is unfinished, other changes are refused, so doctor advises none. Pure. */
-import { byHand, quorate } from "../../base/errors/advice.js";
-import type { Remedy } from "../../base/errors/remedy.js";
-import { instructionsFor } from "../../platforms/instructions.js";
-import type { Site } from "../../platforms/site.js";
-import type { ClusterEvidence } from "./evidence/cluster-evidence.js";
+import { byHand, quorate } from "../../base/errors/advice.ts";
+import type { Remedy } from "../../base/errors/remedy.ts";
+import { instructionsFor } from "../../platforms/instructions.ts";
+import type { Site } from "../../platforms/site.ts";
+import type { ClusterEvidence } from "./evidence/cluster-evidence.ts";
 
 const refusedVerbs = ["up", "restart", "rebuild", "recover-space", "compact", "defrag", "certs"];
 

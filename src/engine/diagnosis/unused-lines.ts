@@ -1,11 +1,11 @@
 /** The warnings and errors in a log that no finding accounts for, and that are not over. Pure. */
-import type { ClusterEvidence, MemberEvidence } from "./evidence/cluster-evidence.js";
-import type { LogEvent } from "./evidence/log-evidence.js";
-import { topicOf } from "./evidence/log/patterns/warnings.js";
-import type { Finding } from "./finding.js";
-import { ageMs, eventsOfLastRun, goesOn, isExcerptOf, isFollowedBy, linesIn, secondsIn } from "./judges/log-events.js";
-import { isOutlived } from "./judges/outlived-errors.js";
-import { isOutage } from "./rank.js";
+import type { ClusterEvidence, MemberEvidence } from "./evidence/cluster-evidence.ts";
+import type { LogEvent } from "./evidence/log-evidence.ts";
+import { topicOf } from "./evidence/log/patterns/warnings.ts";
+import type { Finding } from "./finding.ts";
+import { ageMs, eventsOfLastRun, goesOn, isExcerptOf, isFollowedBy, linesIn, secondsIn } from "./judges/log-events.ts";
+import { isOutlived } from "./judges/outlived-errors.ts";
+import { isOutage } from "./rank.ts";
 
 const mostTopics = 5;
 /** A member that is watched now has only a fault if it keeps complaining. */

@@ -2,10 +2,10 @@
  * etcd bootstraps a new cluster when it starts on an empty directory, and derives the IDs from its settings. So the new
  * cluster may have the IDs and even the members of the real one, and only another source can show what it is. Pure.
  */
-import { clusterIdOf } from "../../adapters/etcd/identity.js";
-import { addressIn, isIpHost } from "../../cluster-file/any-address.js";
-import type { MemberList } from "../../cluster-file/member-list.js";
-import { skippedTerms, wasBroughtIn } from "../../data/lineage/compare.js";
+import { clusterIdOf } from "../../adapters/etcd/identity.ts";
+import { addressIn, isIpHost } from "../../cluster-file/any-address.ts";
+import type { MemberList } from "../../cluster-file/member-list.ts";
+import { skippedTerms, wasBroughtIn } from "../../data/lineage/compare.ts";
 
 /** What etcd advertises when its settings have no peer URL. */
 export const defaultPeerUrl = "http://localhost:2380";

@@ -2,8 +2,8 @@
  * The one choice of a cluster's member list, for doctor, repairs, rehearsals and adoption. Callers differ only in the
  * sources that they have read. Pure.
  */
-import type { MemberList } from "../../cluster-file/member-list.js";
-import { hasBootstrapped, shareMember } from "./bootstrapped.js";
+import type { MemberList } from "../../cluster-file/member-list.ts";
+import { hasBootstrapped, shareMember } from "./bootstrapped.ts";
 
 /** A serving quorum comes before all of these. An answer without a leader is worth as much as the data behind it. */
 const ranks: Readonly<Record<MemberList["source"], number>> = {

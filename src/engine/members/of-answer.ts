@@ -1,6 +1,6 @@
 /** A running member's answers as a source of the member list. Pure. */
-import type { MemberListing, MemberStatus } from "../../adapters/etcd/cluster.js";
-import type { MemberList } from "../../cluster-file/member-list.js";
+import type { MemberListing, MemberStatus } from "../../adapters/etcd/cluster.ts";
+import type { MemberList } from "../../cluster-file/member-list.ts";
 
 export const listInAnswer = (of: string, status: MemberStatus, { members }: MemberListing): MemberList => ({
   source: "answer",

@@ -2,13 +2,13 @@
  * A member that joins with an empty WAL knows no other member. It answers the leader at the URL that the leader
  * advertises in its requests, which comes from the leader's settings and not from the member list. Pure.
  */
-import type { HostObservation } from "../../adapters/host/host.js";
-import { isAnyAddress } from "../../cluster-file/any-address.js";
-import { isQualifiedFormOf } from "../../cluster-file/flags/listed-peer-url.js";
-import type { MemberSpec, Spec } from "../../cluster-file/spec.js";
-import { clusterTargetOf, hasPlace } from "../../cluster-file/target.js";
-import type { WorkloadMember } from "../../cluster-file/workload.js";
-import { startOf } from "./member-start.js";
+import type { HostObservation } from "../../adapters/host/host.ts";
+import { isAnyAddress } from "../../cluster-file/any-address.ts";
+import { isQualifiedFormOf } from "../../cluster-file/flags/listed-peer-url.ts";
+import type { MemberSpec, Spec } from "../../cluster-file/spec.ts";
+import { clusterTargetOf, hasPlace } from "../../cluster-file/target.ts";
+import type { WorkloadMember } from "../../cluster-file/workload.ts";
+import { startOf } from "./member-start.ts";
 
 export const advertisingFlag = "initial-advertise-peer-urls";
 

@@ -1,14 +1,14 @@
 /** Reads users, roles and permissions from one member. */
-import { EtcdError, type MemberAuth } from "../../adapters/etcd/cluster.js";
-import { rootCommonName } from "../../adapters/pki/names.js";
-import type { LiveUsers } from "../../cluster-file/auth-spec.js";
-import { grantText } from "../../cluster-file/grant.js";
-import { everyone, type Spec } from "../../cluster-file/spec.js";
-import type { World } from "../../world/world.js";
-import { servingUrl, type Observation } from "./observation.js";
-import { retiredUsers } from "./retired-users.js";
-import type { AuthFacts, Facts, UserFacts } from "./facts.js";
-import { parseCertificate } from "../../base/tls/parse.js";
+import { EtcdError, type MemberAuth } from "../../adapters/etcd/cluster.ts";
+import { rootCommonName } from "../../adapters/pki/names.ts";
+import type { LiveUsers } from "../../cluster-file/auth-spec.ts";
+import { grantText } from "../../cluster-file/grant.ts";
+import { everyone, type Spec } from "../../cluster-file/spec.ts";
+import type { World } from "../../world/world.ts";
+import { servingUrl, type Observation } from "./observation.ts";
+import { retiredUsers } from "./retired-users.ts";
+import type { AuthFacts, Facts, UserFacts } from "./facts.ts";
+import { parseCertificate } from "../../base/tls/parse.ts";
 
 /** Milliseconds for one request. */
 const deadline = 3_000;

@@ -1,10 +1,10 @@
 /** Takes the answers of members that have bootstrapped an empty cluster out of an observation. Pure. */
-import type { Connection } from "../../cluster-file/connection.js";
-import type { MemberList } from "../../cluster-file/member-list.js";
-import { wasFound } from "../../cluster-file/target.js";
-import { answeringWith, witnessesAgainst } from "../members/bootstrapped.js";
-import { listInAnswer } from "../members/of-answer.js";
-import { servingIn, type EndpointObservation, type Observation, type ServingEndpoint } from "./observation.js";
+import type { Connection } from "../../cluster-file/connection.ts";
+import type { MemberList } from "../../cluster-file/member-list.ts";
+import { wasFound } from "../../cluster-file/target.ts";
+import { answeringWith, witnessesAgainst } from "../members/bootstrapped.ts";
+import { listInAnswer } from "../members/of-answer.ts";
+import { servingIn, type EndpointObservation, type Observation, type ServingEndpoint } from "./observation.ts";
 
 /** The `kind` of such a member's silent endpoint. */
 export const foundedAnew = "founded-anew";

@@ -3,9 +3,9 @@
  * writes nothing to Raft's log, so it passes on a member that can take no write. The proposal is the request for the
  * alarm list, as in `etcdctl endpoint health` since 3.5, and changes no key.
  */
-import { asEtcdError, EtcdError, type Alarm, type Member } from "../../adapters/etcd/cluster.js";
-import { refusalIn } from "../../adapters/etcd/keys/error-names.js";
-import { milliseconds as now } from "../../base/time/monotonic.js";
+import { asEtcdError, EtcdError, type Alarm, type Member } from "../../adapters/etcd/cluster.ts";
+import { refusalIn } from "../../adapters/etcd/keys/error-names.ts";
+import { milliseconds as now } from "../../base/time/monotonic.ts";
 
 export interface Committed {
   /** Duration of the read, which is what etcdctl prints. */

@@ -1,10 +1,10 @@
 /** Reads etcd's --config-file. Keys are flag names, and shorter in the two TLS parts (server/embed/config.go). */
-import { goDuration } from "../../cluster-file/quantities.js";
-import { settingKind } from "../../cluster-file/flags/kinds.js";
-import { tlsKeys } from "../../cluster-file/flags/tls-keys.js";
-import { withLineFeeds } from "../../base/files/user-text.js";
-import { syntaxErrorIn, yamlIn } from "../../base/files/yaml.js";
-import type { Flag } from "./flags.js";
+import { goDuration } from "../../cluster-file/quantities.ts";
+import { settingKind } from "../../cluster-file/flags/kinds.ts";
+import { tlsKeys } from "../../cluster-file/flags/tls-keys.ts";
+import { withLineFeeds } from "../../base/files/user-text.ts";
+import { syntaxErrorIn, yamlIn } from "../../base/files/yaml.ts";
+import type { Flag } from "./flags.ts";
 
 /** Keys that restrict the certificates of incoming connections. Their flags start with `client-` or `peer-`. */
 const visitorKeys: Readonly<Record<string, string>> = {

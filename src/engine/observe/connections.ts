@@ -4,9 +4,9 @@
  * Such a member serves until its peers restart too, so only a connected one counts as a voter to spare. Members that
  * form a quorum together do not wait for that; the next step that relies on them does.
  */
-import { ifEtcdFails, type Cluster, type ListedMember, type PeerLink } from "../../adapters/etcd/cluster.js";
-import type { TriState } from "./facts.js";
-import { servingIn, type Observation, type ServingEndpoint } from "./observation.js";
+import { ifEtcdFails, type Cluster, type ListedMember, type PeerLink } from "../../adapters/etcd/cluster.ts";
+import type { TriState } from "./facts.ts";
+import { servingIn, type Observation, type ServingEndpoint } from "./observation.ts";
 
 /**
  * @returns for each serving member, whether it belongs to every largest group of mutually connected members. When a

@@ -1,6 +1,6 @@
 /** Where a member's files are, and which of them change their place when the cluster file names other directories. */
 import { join } from "node:path";
-import type { MemberSpec } from "../../cluster-file/spec.js";
+import type { MemberSpec } from "../../cluster-file/spec.ts";
 
 export interface DataLayout {
   /** etcd's --data-dir. */

@@ -2,11 +2,11 @@
  * etcd takes a member's ID from its write-ahead log, whatever its flags say. Started on a copy of another member's
  * data, it speaks for that member, which then panics. So the ID is compared before any start. Pure.
  */
-import type { ListedMember } from "../../adapters/etcd/cluster.js";
-import type { Connection, MemberEndpoint } from "../../cluster-file/connection.js";
-import { compareLineage } from "../../data/lineage/compare.js";
-import type { DataIdentity } from "../../data/lineage/identity.js";
-import { reachableHost, type Observation } from "./observation.js";
+import type { ListedMember } from "../../adapters/etcd/cluster.ts";
+import type { Connection, MemberEndpoint } from "../../cluster-file/connection.ts";
+import { compareLineage } from "../../data/lineage/compare.ts";
+import type { DataIdentity } from "../../data/lineage/identity.ts";
+import { reachableHost, type Observation } from "./observation.ts";
 
 type Hosts = Pick<Observation, "hosts">;
 

@@ -1,11 +1,11 @@
 /** The state of a member's database file: how much of it is free, and how near it is to its quota. */
-import type { Connection } from "../../cluster-file/connection.js";
-import type { MemberStatus } from "../../adapters/etcd/cluster.js";
-import { parseSize } from "../../cluster-file/quantities.js";
-import type { EtcdSpec } from "../../cluster-file/spec.js";
-import type { TriState } from "./facts.js";
-import { misreportsQuota } from "./member-metrics.js";
-import { reachableHost, servingIn, type Observation } from "./observation.js";
+import type { Connection } from "../../cluster-file/connection.ts";
+import type { MemberStatus } from "../../adapters/etcd/cluster.ts";
+import { parseSize } from "../../cluster-file/quantities.ts";
+import type { EtcdSpec } from "../../cluster-file/spec.ts";
+import type { TriState } from "./facts.ts";
+import { misreportsQuota } from "./member-metrics.ts";
+import { reachableHost, servingIn, type Observation } from "./observation.ts";
 
 /** etcd's default quota in bytes (server/etcdserver DefaultQuotaBytes). */
 const defaultQuota = 2n << 30n;

@@ -1,6 +1,6 @@
 /** etcd's default values (server/embed/config.go), for flags that people often set to the default. */
-import { settingValue } from "../../cluster-file/flags/kinds.js";
-import { words } from "../../cluster-file/flags/lines.js";
+import { settingValue } from "../../cluster-file/flags/kinds.ts";
+import { words } from "../../cluster-file/flags/lines.ts";
 
 const everywhere: Readonly<Record<string, string>> = Object.fromEntries(
   words(`

@@ -1,10 +1,10 @@
 /** Whether a member's disk has enough room. `status`, doctor, `serve` and its page all decide that here. Pure. */
-import type { DiskFact, Reachable } from "../../adapters/host/host.js";
-import { size } from "../../base/files/size-text.js";
-import { specBehind, type Connection } from "../../cluster-file/connection.js";
-import { dataRoom } from "./database.js";
-import type { DisksByMember, DiskState, MemberDisk } from "./member-disk.js";
-import { reachableHost, type Observation } from "./observation.js";
+import type { DiskFact, Reachable } from "../../adapters/host/host.ts";
+import { size } from "../../base/files/size-text.ts";
+import { specBehind, type Connection } from "../../cluster-file/connection.ts";
+import { dataRoom } from "./database.ts";
+import type { DisksByMember, DiskState, MemberDisk } from "./member-disk.ts";
+import { reachableHost, type Observation } from "./observation.ts";
 
 /** etcd allocates the next file of its WAL in advance, and crashes when it cannot. */
 const walFileBytes = 64_000_000;

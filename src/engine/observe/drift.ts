@@ -1,13 +1,13 @@
 /** How a member that quorate did not start differs from the cluster file, setting by setting. Pure. */
-import { settingValue } from "../../cluster-file/flags/kinds.js";
-import type { Spec } from "../../cluster-file/spec.js";
-import type { EtcdStart, Reachable } from "../../adapters/host/host.js";
-import { lineOf } from "../../base/versions/versions.js";
-import { isDefault } from "./defaults.js";
-import type { MemberFacts } from "./facts.js";
-import type { Flags } from "./flags.js";
-import { settingsIn } from "./settings-in-force.js";
-import { flagsOfStart } from "./member-start.js";
+import { settingValue } from "../../cluster-file/flags/kinds.ts";
+import type { Spec } from "../../cluster-file/spec.ts";
+import type { EtcdStart, Reachable } from "../../adapters/host/host.ts";
+import { lineOf } from "../../base/versions/versions.ts";
+import { isDefault } from "./defaults.ts";
+import type { MemberFacts } from "./facts.ts";
+import type { Flags } from "./flags.ts";
+import { settingsIn } from "./settings-in-force.ts";
+import { flagsOfStart } from "./member-start.ts";
 
 type Values = Readonly<Record<string, string>>;
 export type ConfigFacts = Pick<MemberFacts, "config" | "adopted" | "drift">;

@@ -1,6 +1,6 @@
 /** Relates the health of endpoints to the members: an endpoint may be a forwarded port or a balancer. Pure. */
-import type { ListedMember } from "../../adapters/etcd/cluster.js";
-import type { Health, MemberHealth } from "./health.js";
+import type { ListedMember } from "../../adapters/etcd/cluster.ts";
+import type { Health, MemberHealth } from "./health.ts";
 
 export interface UnseenMember {
   readonly id: string;

@@ -1,22 +1,22 @@
 /** Derives facts from an observation. */
-import type { Connection } from "../../cluster-file/connection.js";
-import type { HostObservation, Reachable } from "../../adapters/host/host.js";
-import type { Formed } from "../../adapters/records/ledger.js";
-import { everyone, type MemberSpec, type Spec } from "../../cluster-file/spec.js";
-import { digestOf } from "../../base/files/digest.js";
-import { clusterIdOf, memberIdOf } from "../../adapters/etcd/identity.js";
-import { platformKeeps } from "../../platforms/of-cluster.js";
-import type { Facts, MemberFacts, silent, TriState } from "./facts.js";
-import { isFounder } from "./founded-anew.js";
-import { directoriesOn, mountPointsOn, placeFacts, releasesOf, unknownHost } from "./host-facts.js";
-import type { ListedMember, MemberStatus } from "../../adapters/etcd/cluster.js";
-import { isOccupied, otherUsers } from "./leftovers.js";
-import { isMarkedElsewhere, mountsOf } from "./marked-disks.js";
-import { awaitedMembers, listFacts, readListing, type Listing } from "./member-list.js";
-import { moveFacts } from "./move-facts.js";
-import { newNodeFacts } from "./new-node.js";
-import { nodeFacts } from "./node-facts.js";
-import { tlsRefusalOf } from "./failed-request.js";
+import type { Connection } from "../../cluster-file/connection.ts";
+import type { HostObservation, Reachable } from "../../adapters/host/host.ts";
+import type { Formed } from "../../adapters/records/ledger.ts";
+import { everyone, type MemberSpec, type Spec } from "../../cluster-file/spec.ts";
+import { digestOf } from "../../base/files/digest.ts";
+import { clusterIdOf, memberIdOf } from "../../adapters/etcd/identity.ts";
+import { platformKeeps } from "../../platforms/of-cluster.ts";
+import type { Facts, MemberFacts, silent, TriState } from "./facts.ts";
+import { isFounder } from "./founded-anew.ts";
+import { directoriesOn, mountPointsOn, placeFacts, releasesOf, unknownHost } from "./host-facts.ts";
+import type { ListedMember, MemberStatus } from "../../adapters/etcd/cluster.ts";
+import { isOccupied, otherUsers } from "./leftovers.ts";
+import { isMarkedElsewhere, mountsOf } from "./marked-disks.ts";
+import { awaitedMembers, listFacts, readListing, type Listing } from "./member-list.ts";
+import { moveFacts } from "./move-facts.ts";
+import { newNodeFacts } from "./new-node.ts";
+import { nodeFacts } from "./node-facts.ts";
+import { tlsRefusalOf } from "./failed-request.ts";
 import {
   reachableHost,
   type EndpointObservation,
@@ -24,23 +24,23 @@ import {
   servingIn,
   highest,
   leadsNow,
-} from "./observation.js";
-import { includesAll, joinCas } from "./trusted-cas.js";
-import { acceptedIn, readMarker } from "./member-marker.js";
-import { afterRestore, restoreFacts } from "./restore-facts.js";
-import { withOwners } from "./recovery-facts.js";
-import { authFacts } from "./auth.js";
-import { driftFacts, type ConfigFacts } from "./drift.js";
-import { isFragmented, isBelowQuota } from "./database.js";
-import { connectedMembers } from "./connections.js";
-import { sharedFacts } from "./shared-files.js";
-import { trustRoot } from "./question.js";
-import { trustFact } from "./trust-fact.js";
-import { startIn } from "./member-start.js";
-import { clientFactsOf } from "./clients/client-facts-of.js";
-import { stopsOn } from "./stop-record.js";
-import { canWriteState, isCramped } from "./writable-disks.js";
-import { lacksVariableFile } from "./secret-variables.js";
+} from "./observation.ts";
+import { includesAll, joinCas } from "./trusted-cas.ts";
+import { acceptedIn, readMarker } from "./member-marker.ts";
+import { afterRestore, restoreFacts } from "./restore-facts.ts";
+import { withOwners } from "./recovery-facts.ts";
+import { authFacts } from "./auth.ts";
+import { driftFacts, type ConfigFacts } from "./drift.ts";
+import { isFragmented, isBelowQuota } from "./database.ts";
+import { connectedMembers } from "./connections.ts";
+import { sharedFacts } from "./shared-files.ts";
+import { trustRoot } from "./question.ts";
+import { trustFact } from "./trust-fact.ts";
+import { startIn } from "./member-start.ts";
+import { clientFactsOf } from "./clients/client-facts-of.ts";
+import { stopsOn } from "./stop-record.ts";
+import { canWriteState, isCramped } from "./writable-disks.ts";
+import { lacksVariableFile } from "./secret-variables.ts";
 
 /** The cluster ID that etcd will derive from this spec at its first start. */
 export function plannedClusterId(spec: Spec): string {

@@ -2,14 +2,14 @@
  * The part of an observation that planning needs: plain values without secrets, serial numbers or sizes, so that two
  * sets of facts can be compared. Each kind of step defines how it changes the facts.
  */
-import { invariant } from "../../base/errors/errors.js";
-import type { CrlCheck } from "../../adapters/pki/authority.js";
-import type { DataLayout } from "./data-layout.js";
-import type { MoveRecord } from "./held-unit.js";
-import type { PhasedRecord } from "./restore-record.js";
-import type { RecoveryRecord } from "./recovery-record.js";
-import type { ClientFacts } from "./clients/client-facts.js";
-import type { EtcdFlags } from "./clients/etcd-flags.js";
+import { invariant } from "../../base/errors/errors.ts";
+import type { CrlCheck } from "../../adapters/pki/authority.ts";
+import type { DataLayout } from "./data-layout.ts";
+import type { MoveRecord } from "./held-unit.ts";
+import type { PhasedRecord } from "./restore-record.ts";
+import type { RecoveryRecord } from "./recovery-record.ts";
+import type { ClientFacts } from "./clients/client-facts.ts";
+import type { EtcdFlags } from "./clients/etcd-flags.ts";
 
 export interface Facts {
   /** Cluster ID (hex) from the members, the operator's records or a member marker; "no" when none has one. */

@@ -1,7 +1,7 @@
 /** What a failed request shows about a member. */
-import { failureCodes, type EtcdError } from "../../adapters/etcd/cluster.js";
-import { refusalIn } from "../../adapters/etcd/keys/error-names.js";
-import type { EndpointObservation } from "./observation.js";
+import { failureCodes, type EtcdError } from "../../adapters/etcd/cluster.ts";
+import { refusalIn } from "../../adapters/etcd/keys/error-names.ts";
+import type { EndpointObservation } from "./observation.ts";
 
 /** gRPC's INVALID_ARGUMENT (a user without a name), PERMISSION_DENIED and UNAUTHENTICATED: from a serving member. */
 const refusals: readonly number[] = [3, 7, 16];

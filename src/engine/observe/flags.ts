@@ -1,7 +1,7 @@
 /** Derives etcd's flags, by name without dashes, from its command line, environment and configuration file. Pure. */
-import { booleanOf } from "../../cluster-file/flags/gates.js";
-import { everyFlag, variableOf, words } from "../../cluster-file/flags/lines.js";
-import { settingKind } from "../../cluster-file/flags/kinds.js";
+import { booleanOf } from "../../cluster-file/flags/gates.ts";
+import { everyFlag, variableOf, words } from "../../cluster-file/flags/lines.ts";
+import { settingKind } from "../../cluster-file/flags/kinds.ts";
 
 /** Where a flag's value comes from. log: etcd has reported it at its start, and nothing shows who has set it. */
 export type Source = "command line" | "environment" | "configuration file" | "log";

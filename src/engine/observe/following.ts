@@ -1,8 +1,8 @@
 /** etcd's own answers stand in for metrics that cannot be read. */
-import { ifEtcdFails, type Cluster } from "../../adapters/etcd/cluster.js";
-import type { MemberEndpoint } from "../../cluster-file/connection.js";
-import { healthDeadline } from "./health.js";
-import { servingIn, type EndpointObservation, type Observation, type ServingEndpoint } from "./observation.js";
+import { ifEtcdFails, type Cluster } from "../../adapters/etcd/cluster.ts";
+import type { MemberEndpoint } from "../../cluster-file/connection.ts";
+import { healthDeadline } from "./health.ts";
+import { servingIn, type EndpointObservation, type Observation, type ServingEndpoint } from "./observation.ts";
 
 /** Sets `follows` anew for each serving member. It sends no request while all members report their connections. */
 export async function withFollowing(

@@ -1,13 +1,13 @@
 /** Traces a member's start script on the files that a repair leaves, to see what it would do to the cluster. Pure. */
 import { posix } from "node:path";
-import type { MemberSpec } from "../../cluster-file/spec.js";
-import type { OwnersStart, ScriptNote, StartScript } from "../../cluster-file/start-script.js";
-import { logFolder } from "../../data/salvage/folders.js";
-import { unknown, type Command } from "./flags.js";
-import { isNamedForId, isNotePath, joinedNotes } from "./script-notes.js";
-import type { FileAt, KnownFile } from "./shell/conditions.js";
-import { startsEtcd } from "./shell/programs.js";
-import { traceStart, type Surroundings, type Trace } from "./shell/trace.js";
+import type { MemberSpec } from "../../cluster-file/spec.ts";
+import type { OwnersStart, ScriptNote, StartScript } from "../../cluster-file/start-script.ts";
+import { logFolder } from "../../data/salvage/folders.ts";
+import { unknown, type Command } from "./flags.ts";
+import { isNamedForId, isNotePath, joinedNotes } from "./script-notes.ts";
+import type { FileAt, KnownFile } from "./shell/conditions.ts";
+import { startsEtcd } from "./shell/programs.ts";
+import { traceStart, type Surroundings, type Trace } from "./shell/trace.ts";
 
 export interface ScriptedMember {
   readonly member: MemberSpec;

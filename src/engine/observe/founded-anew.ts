@@ -4,32 +4,32 @@
  * the ID of the real one. Such a member must count for nothing: neither its list, nor its leader, nor its data. Only
  * in a cluster of one is there nothing else to count: it then serves, and is reported.
  */
-import { clusterIdOf, memberIdOf } from "../../adapters/etcd/identity.js";
-import type { Reachable } from "../../adapters/host/host.js";
-import { byHand, joined, quorate } from "../../base/errors/advice.js";
-import type { Instructions } from "../../base/errors/remedy.js";
-import { hasClusterFile, specBehind, type Connection } from "../../cluster-file/connection.js";
-import { initialMembers } from "../../cluster-file/flags/initial-cluster.js";
-import type { MemberSpec, Spec } from "../../cluster-file/spec.js";
-import { evidenceOf, kubeSystemOf } from "../../data/lineage/collect.js";
-import { compareLineage, reasonText, wasBroughtIn } from "../../data/lineage/compare.js";
-import { identityInHistory, identityInStatus, type DataIdentity } from "../../data/lineage/identity.js";
-import { adviceFor, platformOfCluster } from "../../platforms/of-cluster.js";
-import type { World } from "../../world/world.js";
-import { defaultPeerUrl } from "../members/bootstrapped.js";
-import { asFounder, bootstrappedAnswers, foundedAnew } from "./bootstrapped-answers.js";
-import { identityOnDisk } from "./data-owner.js";
-import { dataAgeOn, isInPlace } from "./in-place.js";
-import { readMarker } from "./member-marker.js";
+import { clusterIdOf, memberIdOf } from "../../adapters/etcd/identity.ts";
+import type { Reachable } from "../../adapters/host/host.ts";
+import { byHand, joined, quorate } from "../../base/errors/advice.ts";
+import type { Instructions } from "../../base/errors/remedy.ts";
+import { hasClusterFile, specBehind, type Connection } from "../../cluster-file/connection.ts";
+import { initialMembers } from "../../cluster-file/flags/initial-cluster.ts";
+import type { MemberSpec, Spec } from "../../cluster-file/spec.ts";
+import { evidenceOf, kubeSystemOf } from "../../data/lineage/collect.ts";
+import { compareLineage, reasonText, wasBroughtIn } from "../../data/lineage/compare.ts";
+import { identityInHistory, identityInStatus, type DataIdentity } from "../../data/lineage/identity.ts";
+import { adviceFor, platformOfCluster } from "../../platforms/of-cluster.ts";
+import type { World } from "../../world/world.ts";
+import { defaultPeerUrl } from "../members/bootstrapped.ts";
+import { asFounder, bootstrappedAnswers, foundedAnew } from "./bootstrapped-answers.ts";
+import { identityOnDisk } from "./data-owner.ts";
+import { dataAgeOn, isInPlace } from "./in-place.ts";
+import { readMarker } from "./member-marker.ts";
 import {
   reachableHost,
   servingUrl,
   type EndpointObservation,
   type Observation,
   type ServingEndpoint,
-} from "./observation.js";
-import { readRecovery, recoveryPath, removedBy } from "./recovery-record.js";
-import { settingOf } from "./member-start.js";
+} from "./observation.ts";
+import { readRecovery, recoveryPath, removedBy } from "./recovery-record.ts";
+import { settingOf } from "./member-start.ts";
 
 type Hosts = Pick<Observation, "hosts">;
 

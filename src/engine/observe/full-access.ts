@@ -1,9 +1,9 @@
 /** Whether a certificate that quorate hands out opens all keys, which its holder does not need. */
-import { byHand, joined, quorate } from "../../base/errors/advice.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import type { ByHand } from "../../base/errors/remedy.js";
-import type { LiveUsers } from "../../cluster-file/auth-spec.js";
-import type { Spec } from "../../cluster-file/spec.js";
+import { byHand, joined, quorate } from "../../base/errors/advice.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import type { ByHand } from "../../base/errors/remedy.ts";
+import type { LiveUsers } from "../../cluster-file/auth-spec.ts";
+import type { Spec } from "../../cluster-file/spec.ts";
 
 /** With `tls: off` or `tls.clients: any`, everybody has access anyway, so a key gives nothing away. */
 export const keysGiveAccess = ({ tls }: Spec): boolean => tls !== undefined && tls.anyClient !== true;

@@ -10,13 +10,13 @@ import {
   type Cluster,
   type KvHash,
   type MemberStatus,
-} from "../../adapters/etcd/cluster.js";
-import { quorateText } from "../../base/errors/instructions.js";
-import type { Clock } from "../../base/time/clock.js";
-import type { Endpoints } from "./health.js";
-import { quorumOf } from "./quorum.js";
-import { compareRevisions, type MemberRevision } from "./revisions.js";
-import type { Invocation } from "../../base/errors/advised-command.js";
+} from "../../adapters/etcd/cluster.ts";
+import { quorateText } from "../../base/errors/instructions.ts";
+import type { Clock } from "../../base/time/clock.ts";
+import type { Endpoints } from "./health.ts";
+import { quorumOf } from "./quorum.ts";
+import { compareRevisions, type MemberRevision } from "./revisions.ts";
+import type { Invocation } from "../../base/errors/advised-command.ts";
 
 export interface MemberHash {
   readonly name: string;

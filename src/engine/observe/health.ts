@@ -1,7 +1,7 @@
 /** Checks health: a read and a proposal through every member, its alarms, and the leader that it reports. */
-import type { Connection } from "../../cluster-file/connection.js";
-import { milliseconds as now } from "../../base/time/monotonic.js";
-import { within } from "../../base/time/within.js";
+import type { Connection } from "../../cluster-file/connection.ts";
+import { milliseconds as now } from "../../base/time/monotonic.ts";
+import { within } from "../../base/time/within.ts";
 import {
   asEtcdError,
   EtcdError,
@@ -11,11 +11,11 @@ import {
   type Cluster,
   type Member,
   type MemberStatus,
-} from "../../adapters/etcd/cluster.js";
-import { ProposalFailed, proveCommit } from "./commit.js";
-import { compareRevisions, doRevisionsDiffer } from "./revisions.js";
-import { findTwins } from "./twins.js";
-import type { ClusterVerdict } from "./verdict.js";
+} from "../../adapters/etcd/cluster.ts";
+import { ProposalFailed, proveCommit } from "./commit.ts";
+import { compareRevisions, doRevisionsDiffer } from "./revisions.ts";
+import { findTwins } from "./twins.ts";
+import type { ClusterVerdict } from "./verdict.ts";
 
 export interface MemberHealth {
   readonly name: string;

@@ -3,8 +3,8 @@
  * of the move is a comment in the same file. So one write changes both, and no record outlives its unit. Pure.
  */
 import * as z from "zod/mini";
-import { parseRecord, recordText } from "../../base/files/record-format.js";
-import type { DataLayout } from "./data-layout.js";
+import { parseRecord, recordText } from "../../base/files/record-format.ts";
+import type { DataLayout } from "./data-layout.ts";
 
 /** A directory that a move leaves behind. */
 export interface KeptDirectory {

@@ -1,12 +1,12 @@
 /** Facts about what is on a host, whether a member is there or not. */
-import type { Reachable } from "../../adapters/host/host.js";
-import { sharedPathsToObserve } from "../../cluster-file/shared-paths.js";
-import type { MemberSpec, Spec } from "../../cluster-file/spec.js";
-import { silent, type MemberFacts } from "./facts.js";
-import { belongsToOtherCluster, isVacated, otherUsers } from "./leftovers.js";
-import { reachableHost, type Observation } from "./observation.js";
-import { dataFolders, releasePath, trustRoot } from "./question.js";
-import { sharedFacts } from "./shared-files.js";
+import type { Reachable } from "../../adapters/host/host.ts";
+import { sharedPathsToObserve } from "../../cluster-file/shared-paths.ts";
+import type { MemberSpec, Spec } from "../../cluster-file/spec.ts";
+import { silent, type MemberFacts } from "./facts.ts";
+import { belongsToOtherCluster, isVacated, otherUsers } from "./leftovers.ts";
+import { reachableHost, type Observation } from "./observation.ts";
+import { dataFolders, releasePath, trustRoot } from "./question.ts";
+import { sharedFacts } from "./shared-files.ts";
 
 export const unknownHost = {
   arch: "",

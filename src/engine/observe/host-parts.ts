@@ -1,5 +1,5 @@
 /** After a step, only the parts of its host that it changes are read again. */
-import type { HostObservation, HostPart, HostQuestion, Reachable } from "../../adapters/host/host.js";
+import type { HostObservation, HostPart, HostQuestion, Reachable } from "../../adapters/host/host.ts";
 
 const fieldsOf: Readonly<Record<HostPart, readonly (keyof Reachable)[]>> = {
   process: [

@@ -1,9 +1,9 @@
 /** Refuses hosts with records of a newer quorate. A plan that overlooked one would overwrite it, or undo its work. */
 import { basename } from "node:path";
-import { everyPlace, type Spec } from "../../cluster-file/spec.js";
-import { parseRecord, recordFormats, type RecordKind } from "../../base/files/record-format.js";
-import { markerPath } from "../../adapters/host/host.js";
-import { reachableHost, type Observation } from "./observation.js";
+import { everyPlace, type Spec } from "../../cluster-file/spec.ts";
+import { parseRecord, recordFormats, type RecordKind } from "../../base/files/record-format.ts";
+import { markerPath } from "../../adapters/host/host.ts";
+import { reachableHost, type Observation } from "./observation.ts";
 
 const isRecordKind = (name: string): name is RecordKind => name.endsWith(".json") && Object.hasOwn(recordFormats, name);
 

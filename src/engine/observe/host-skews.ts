@@ -1,6 +1,6 @@
-import type { Skews } from "../../base/tls/clock-skew.js";
-import type { Spec } from "../../cluster-file/spec.js";
-import { reachableHost, type Observation } from "./observation.js";
+import type { Skews } from "../../base/tls/clock-skew.ts";
+import type { Spec } from "../../cluster-file/spec.ts";
+import { reachableHost, type Observation } from "./observation.ts";
 
 /** How the clocks of the members' hosts differ from this machine's. Those of former members do not count. */
 export const skewsIn = ({ members }: Spec, hosts: Observation["hosts"]): Skews =>

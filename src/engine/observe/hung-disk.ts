@@ -1,11 +1,11 @@
 /** The disk for which a member's etcd waits without end, and the ways out of that. Pure. */
-import type { Reachable } from "../../adapters/host/host.js";
-import { byHand, command, onlyIf } from "../../base/errors/advice.js";
-import type { Remedy } from "../../base/errors/remedy.js";
-import { everyone, type Spec } from "../../cluster-file/spec.js";
-import { known, line } from "../../platforms/words.js";
-import type { HungDisk } from "./member-disk.js";
-import { reachableHost, type Observation } from "./observation.js";
+import type { Reachable } from "../../adapters/host/host.ts";
+import { byHand, command, onlyIf } from "../../base/errors/advice.ts";
+import type { Remedy } from "../../base/errors/remedy.ts";
+import { everyone, type Spec } from "../../cluster-file/spec.ts";
+import { known, line } from "../../platforms/words.ts";
+import type { HungDisk } from "./member-disk.ts";
+import { reachableHost, type Observation } from "./observation.ts";
 
 interface DataPaths {
   readonly data: string;

@@ -2,11 +2,11 @@
  * Turns the answers at URLs into members. An endpoint may be a forwarded port or a balancer, and another etcd may
  * answer at an advertised URL, so only the ID in an answer tells whose it is. Pure.
  */
-import type { ListedMember, MemberListing, MemberMetrics } from "../../adapters/etcd/cluster.js";
-import type { Connection, MemberEndpoint } from "../../cluster-file/connection.js";
-import { freshest } from "./member-list.js";
-import { isConnectedPeer } from "./member-metrics.js";
-import type { EndpointObservation, Observation, Unseen } from "./observation.js";
+import type { ListedMember, MemberListing, MemberMetrics } from "../../adapters/etcd/cluster.ts";
+import type { Connection, MemberEndpoint } from "../../cluster-file/connection.ts";
+import { freshest } from "./member-list.ts";
+import { isConnectedPeer } from "./member-metrics.ts";
+import type { EndpointObservation, Observation, Unseen } from "./observation.ts";
 
 export interface UrlAnswer {
   readonly url: string;

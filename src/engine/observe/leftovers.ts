@@ -1,11 +1,11 @@
 /** What a host has besides the files of one member. */
-import type { BinaryUser, Reachable } from "../../adapters/host/host.js";
-import { everyone, type MemberSpec, type Spec } from "../../cluster-file/spec.js";
-import { isInPlace } from "./in-place.js";
-import { readMarker } from "./member-marker.js";
-import { reachableHost, type Observation } from "./observation.js";
-import { dataFolders } from "./question.js";
-import { isDefined } from "./member-start.js";
+import type { BinaryUser, Reachable } from "../../adapters/host/host.ts";
+import { everyone, type MemberSpec, type Spec } from "../../cluster-file/spec.ts";
+import { isInPlace } from "./in-place.ts";
+import { readMarker } from "./member-marker.ts";
+import { reachableHost, type Observation } from "./observation.ts";
+import { dataFolders } from "./question.ts";
+import { isDefined } from "./member-start.ts";
 
 /**
  * Other users of a member's binaries folder: unit files and processes on the same machine that belong to no member of

@@ -1,10 +1,10 @@
 /** The facts about a cluster of which only endpoints are known. Everything that only a host shows is unknown. */
-import type { ListedMember } from "../../adapters/etcd/cluster.js";
-import type { Connection } from "../../cluster-file/connection.js";
-import { alarmsOf, downgradeOf, endpointFacts, isSuspect } from "./facts-of.js";
-import type { Facts, MemberFacts, TriState } from "./facts.js";
-import { unknownHost } from "./host-facts.js";
-import { servingIn, type ListedObservation } from "./observation.js";
+import type { ListedMember } from "../../adapters/etcd/cluster.ts";
+import type { Connection } from "../../cluster-file/connection.ts";
+import { alarmsOf, downgradeOf, endpointFacts, isSuspect } from "./facts-of.ts";
+import type { Facts, MemberFacts, TriState } from "./facts.ts";
+import { unknownHost } from "./host-facts.ts";
+import { servingIn, type ListedObservation } from "./observation.ts";
 
 export function listedFacts(connection: Connection, observation: ListedObservation): Facts {
   const { listing, entries = {}, reading = [] } = observation.listed ?? {};

@@ -1,7 +1,7 @@
 /** The disks that a member's data is on, compared with those that its marker names. */
-import type { HostObservation, Reachable } from "../../adapters/host/host.js";
-import type { MemberSpec } from "../../cluster-file/spec.js";
-import { readMarker, type MemberMarker } from "./member-marker.js";
+import type { HostObservation, Reachable } from "../../adapters/host/host.ts";
+import type { MemberSpec } from "../../cluster-file/spec.ts";
+import { readMarker, type MemberMarker } from "./member-marker.ts";
 
 export type Mounts = Pick<MemberMarker, "mount" | "walMount">;
 

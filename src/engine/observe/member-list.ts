@@ -1,12 +1,12 @@
 /** Matches the entries of etcd's member list with known members. */
-import type { ListedMember, MemberListing } from "../../adapters/etcd/cluster.js";
-import { memberIdOf } from "../../adapters/etcd/identity.js";
-import { specBehind, type Connection, type MemberEndpoint } from "../../cluster-file/connection.js";
-import { everyone, type Spec } from "../../cluster-file/spec.js";
-import { identityOnDisk, otherOwner } from "./data-owner.js";
-import type { MemberFacts } from "./facts.js";
-import { type Observation, servingIn, highest } from "./observation.js";
-import { isLeftBehind } from "./recovery-record.js";
+import type { ListedMember, MemberListing } from "../../adapters/etcd/cluster.ts";
+import { memberIdOf } from "../../adapters/etcd/identity.ts";
+import { specBehind, type Connection, type MemberEndpoint } from "../../cluster-file/connection.ts";
+import { everyone, type Spec } from "../../cluster-file/spec.ts";
+import { identityOnDisk, otherOwner } from "./data-owner.ts";
+import type { MemberFacts } from "./facts.ts";
+import { type Observation, servingIn, highest } from "./observation.ts";
+import { isLeftBehind } from "./recovery-record.ts";
 
 export interface Listing {
   /** No member returned the member list. */

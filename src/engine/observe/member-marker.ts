@@ -5,10 +5,10 @@
  * adopted member counts as started by quorate for as long as its marker fits its process, its old unit and the cluster
  * file.
  */
-import { parseRecord, recordText } from "../../base/files/record-format.js";
-import type { ServiceFact } from "../../adapters/host/host.js";
-import { historyShape, type StoredHistory } from "../../data/lineage/identity.js";
-import type { Adopted } from "./facts.js";
+import { parseRecord, recordText } from "../../base/files/record-format.ts";
+import type { ServiceFact } from "../../adapters/host/host.ts";
+import { historyShape, type StoredHistory } from "../../data/lineage/identity.ts";
+import type { Adopted } from "./facts.ts";
 
 export interface MemberMarker {
   readonly member: string;

@@ -1,7 +1,7 @@
 /** What the members' metrics add to their statuses. Pure. */
-import type { MemberMetrics, MemberStatus } from "../../adapters/etcd/cluster.js";
-import { hazardNamed } from "../../base/versions/hazards.js";
-import { within } from "../../base/versions/versions.js";
+import type { MemberMetrics, MemberStatus } from "../../adapters/etcd/cluster.ts";
+import { hazardNamed } from "../../base/versions/hazards.ts";
+import { within } from "../../base/versions/versions.ts";
 
 /** The ID of the member whose metrics these are; undefined for versions that do not say it, and for a proxy. */
 export function reporterOf({ values }: MemberMetrics): string | undefined {

@@ -1,14 +1,14 @@
 /** With which settings and version a member starts, whatever defines it. Pure. */
-import type { EtcdStart, Reachable } from "../../adapters/host/host.js";
-import { tidy, type MemberSpec } from "../../cluster-file/spec.js";
-import { byText } from "./by-text.js";
-import { imageVersionIn, staticPodOf, withHostPaths } from "./static-pod.js";
-import { commandOfRunScript, commandOfUnit, configIn, withoutSpecifiers } from "./unit-command.js";
-import type { Command, Flags } from "./flags.js";
-import { describeMember } from "./settings/describe.js";
-import { flagsWhere, settingsOfCommand } from "./settings/of-command.js";
-import { flagsFrom } from "./settings/values.js";
-import { mountWith } from "./settings/mounts.js";
+import type { EtcdStart, Reachable } from "../../adapters/host/host.ts";
+import { tidy, type MemberSpec } from "../../cluster-file/spec.ts";
+import { byText } from "./by-text.ts";
+import { imageVersionIn, staticPodOf, withHostPaths } from "./static-pod.ts";
+import { commandOfRunScript, commandOfUnit, configIn, withoutSpecifiers } from "./unit-command.ts";
+import type { Command, Flags } from "./flags.ts";
+import { describeMember } from "./settings/describe.ts";
+import { flagsWhere, settingsOfCommand } from "./settings/of-command.ts";
+import { flagsFrom } from "./settings/values.ts";
+import { mountWith } from "./settings/mounts.ts";
 
 export interface MemberStart {
   /** With the host's paths, and without those whose values only systemd, kubelet or a shell knows. */

@@ -1,14 +1,14 @@
 /** What decides each member's next handshake: the certificates on its disk, and the settings of its process. Pure. */
-import type { Reachable } from "../../adapters/host/host.js";
-import type { InstalledLeaves, InstalledSet } from "../../adapters/pki/authority.js";
-import type { Crl, Settings } from "../../base/tls/side.js";
-import { everyone, type MemberSpec, type Spec } from "../../cluster-file/spec.js";
-import { flagsOfEtcd } from "./drift.js";
-import type { Flags } from "./flags.js";
-import { startIn, startOf } from "./member-start.js";
-import { reachableHost, type Observation } from "./observation.js";
-import { keptUnitPath, trustPaths } from "./question.js";
-import { configIn } from "./unit-command.js";
+import type { Reachable } from "../../adapters/host/host.ts";
+import type { InstalledLeaves, InstalledSet } from "../../adapters/pki/authority.ts";
+import type { Crl, Settings } from "../../base/tls/side.ts";
+import { everyone, type MemberSpec, type Spec } from "../../cluster-file/spec.ts";
+import { flagsOfEtcd } from "./drift.ts";
+import type { Flags } from "./flags.ts";
+import { startIn, startOf } from "./member-start.ts";
+import { reachableHost, type Observation } from "./observation.ts";
+import { keptUnitPath, trustPaths } from "./question.ts";
+import { configIn } from "./unit-command.ts";
 
 /** What is absent is unknown. */
 export interface MemberTlsState extends InstalledLeaves {

@@ -1,14 +1,14 @@
 /** Whether a member's data has to move or to change its owner before the member can run as the cluster file says. */
 import { join } from "node:path";
-import type { Reachable } from "../../adapters/host/host.js";
-import { supervisorOf } from "../../adapters/host/places/supervisors.js";
-import type { MemberSpec, Spec } from "../../cluster-file/spec.js";
-import { isWithin, layoutInFile, movingParts, significantNames, snapOf, walOf } from "./data-layout.js";
-import type { DataLayout, DataPart } from "./data-layout.js";
-import type { DataMove, MemberFacts } from "./facts.js";
-import { moveRecordIn } from "./held-unit.js";
-import { layoutInUnit, runsByOwnUnit } from "./observe-source.js";
-import { dataFolders, trustPaths, trustRoot } from "./question.js";
+import type { Reachable } from "../../adapters/host/host.ts";
+import { supervisorOf } from "../../adapters/host/places/supervisors.ts";
+import type { MemberSpec, Spec } from "../../cluster-file/spec.ts";
+import { isWithin, layoutInFile, movingParts, significantNames, snapOf, walOf } from "./data-layout.ts";
+import type { DataLayout, DataPart } from "./data-layout.ts";
+import type { DataMove, MemberFacts } from "./facts.ts";
+import { moveRecordIn } from "./held-unit.ts";
+import { layoutInUnit, runsByOwnUnit } from "./observe-source.ts";
+import { dataFolders, trustPaths, trustRoot } from "./question.ts";
 
 /** @param isOwn whether the data that an observation shows is this member's */
 export function moveFacts(

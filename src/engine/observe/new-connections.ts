@@ -1,12 +1,12 @@
 /** Asks the rule of new connections about every pair of members, and about a client and each member. Pure. */
-import { canDial, obstacleText, type Dial, type DialVerdict } from "../../base/tls/can-dial.js";
-import { hasTlsAt, memberSide, type Crl, type Port, type Settings, type Side } from "../../base/tls/side.js";
-import { addressIn } from "../../cluster-file/any-address.js";
-import { everyone, type MemberSpec, type Spec } from "../../cluster-file/spec.js";
-import type { Facts, MemberFacts } from "./facts.js";
-import type { TlsState } from "./member-tls.js";
-import { trustPaths } from "./question.js";
-import { loadedCas } from "./trusted-cas.js";
+import { canDial, obstacleText, type Dial, type DialVerdict } from "../../base/tls/can-dial.ts";
+import { hasTlsAt, memberSide, type Crl, type Port, type Settings, type Side } from "../../base/tls/side.ts";
+import { addressIn } from "../../cluster-file/any-address.ts";
+import { everyone, type MemberSpec, type Spec } from "../../cluster-file/spec.ts";
+import type { Facts, MemberFacts } from "./facts.ts";
+import type { TlsState } from "./member-tls.ts";
+import { trustPaths } from "./question.ts";
+import { loadedCas } from "./trusted-cas.ts";
 
 export interface NewConnection extends Dial, DialVerdict {
   /** The same for the same two ends and port. */

@@ -1,9 +1,9 @@
 /** A host's journal outlives `destroy`, and the next cluster's unit has the same name. Pure. */
-import type { Reachable } from "../../adapters/host/host.js";
-import { supervisorOf } from "../../adapters/host/places/supervisors.js";
-import type { MemberSpec, Spec } from "../../cluster-file/spec.js";
-import { runsNoProcess } from "./observation.js";
-import { runsByOwnUnit } from "./observe-source.js";
+import type { Reachable } from "../../adapters/host/host.ts";
+import { supervisorOf } from "../../adapters/host/places/supervisors.ts";
+import type { MemberSpec, Spec } from "../../cluster-file/spec.ts";
+import { runsNoProcess } from "./observation.ts";
+import { runsByOwnUnit } from "./observe-source.ts";
 
 /** quorate has written its unit or is to write it, and no marker says that it has served. Its log may be another's. */
 export function isNewMember(spec: Spec, member: MemberSpec, host: Reachable): boolean {

@@ -1,8 +1,8 @@
 /** Where a node that a restore has made keeps kubeadm's configuration, until the node is registered. */
 import { posix } from "node:path";
-import type { Reachable } from "../../adapters/host/host.js";
-import type { MemberSpec } from "../../cluster-file/spec.js";
-import type { MemberFacts } from "./facts.js";
+import type { Reachable } from "../../adapters/host/host.ts";
+import type { MemberSpec } from "../../cluster-file/spec.ts";
+import type { MemberFacts } from "./facts.ts";
 
 export const newNodeFolder = ({ paths }: MemberSpec): string => posix.join(paths.state, "new-node");
 

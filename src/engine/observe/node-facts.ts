@@ -1,11 +1,11 @@
 /** The facts of a member that is repaired in place. Whatever its owner has installed is as desired. */
-import { clusterIdOf } from "../../adapters/etcd/identity.js";
-import type { NodeFact, Reachable } from "../../adapters/host/host.js";
-import { ownersConfig } from "../../adapters/host/places/supervisors.js";
-import { digestOf } from "../../base/files/digest.js";
-import type { MemberFacts } from "./facts.js";
-import { dataAgeOn } from "./in-place.js";
-import { readMarker } from "./member-marker.js";
+import { clusterIdOf } from "../../adapters/etcd/identity.ts";
+import type { NodeFact, Reachable } from "../../adapters/host/host.ts";
+import { ownersConfig } from "../../adapters/host/places/supervisors.ts";
+import { digestOf } from "../../base/files/digest.ts";
+import type { MemberFacts } from "./facts.ts";
+import { dataAgeOn } from "./in-place.ts";
+import { readMarker } from "./member-marker.ts";
 
 type NodeFacts = Pick<
   MemberFacts,

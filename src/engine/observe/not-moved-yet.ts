@@ -1,10 +1,10 @@
 /** Only `quorate up` moves data. Anything else would look for it in the directories of the cluster file. Pure. */
-import { byHand, quorate } from "../../base/errors/advice.js";
-import type { Instructions } from "../../base/errors/remedy.js";
-import type { MemberSpec, Spec } from "../../cluster-file/spec.js";
-import { adviceFor } from "../../platforms/of-cluster.js";
-import { walOf } from "./data-layout.js";
-import type { DataMove, MemberFacts } from "./facts.js";
+import { byHand, quorate } from "../../base/errors/advice.ts";
+import type { Instructions } from "../../base/errors/remedy.ts";
+import type { MemberSpec, Spec } from "../../cluster-file/spec.ts";
+import { adviceFor } from "../../platforms/of-cluster.ts";
+import { walOf } from "./data-layout.ts";
+import type { DataMove, MemberFacts } from "./facts.ts";
 
 interface PendingMove extends Partial<Instructions> {
   readonly code: "E_UNFINISHED" | "E_DATA_ELSEWHERE";

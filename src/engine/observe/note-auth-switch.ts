@@ -1,6 +1,6 @@
 /** Records whether authentication is enabled, since a recovery must know that when only an older member is left. */
-import { ifEtcdFails, type Member } from "../../adapters/etcd/cluster.js";
-import type { Passwords } from "../../adapters/pki/passwords.js";
+import { ifEtcdFails, type Member } from "../../adapters/etcd/cluster.ts";
+import type { Passwords } from "../../adapters/pki/passwords.ts";
 
 const deadlineMs = 3_000;
 

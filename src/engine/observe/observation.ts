@@ -1,15 +1,15 @@
 /** Everything that was observed at one instant. A fact may be unknown, and unknown is never "absent". */
-import type { Alarm, MemberListing, MemberStatus, PeerLink } from "../../adapters/etcd/cluster.js";
-import type { MemberEndpoint } from "../../cluster-file/connection.js";
-import type { HostObservation, Reachable } from "../../adapters/host/host.js";
-import type { ApiServerFact } from "../../adapters/host/node.js";
-import type { ListedMember } from "../../cluster-file/spec.js";
-import type { DataIdentity } from "../../data/lineage/identity.js";
-import type { AuthObservation } from "./auth.js";
-import type { Endpoints } from "./health.js";
-import type { TrustAnchors, CrlCheck, CertificateCheck, InstalledCertificates } from "../../adapters/pki/authority.js";
-import type { OwnCertificate } from "../../base/tls/own-certificate.js";
-import type { ClientsObservation } from "./clients/client-observation.js";
+import type { Alarm, MemberListing, MemberStatus, PeerLink } from "../../adapters/etcd/cluster.ts";
+import type { MemberEndpoint } from "../../cluster-file/connection.ts";
+import type { HostObservation, Reachable } from "../../adapters/host/host.ts";
+import type { ApiServerFact } from "../../adapters/host/node.ts";
+import type { ListedMember } from "../../cluster-file/spec.ts";
+import type { DataIdentity } from "../../data/lineage/identity.ts";
+import type { AuthObservation } from "./auth.ts";
+import type { Endpoints } from "./health.ts";
+import type { TrustAnchors, CrlCheck, CertificateCheck, InstalledCertificates } from "../../adapters/pki/authority.ts";
+import type { OwnCertificate } from "../../base/tls/own-certificate.ts";
+import type { ClientsObservation } from "./clients/client-observation.ts";
 
 export interface Observation {
   /** Milliseconds since the epoch, operator's clock. */

@@ -1,18 +1,18 @@
 /** The observation from which maintenance is planned without hosts: etcd's member list takes the place of the file. */
-import type { Cluster, ListedMember } from "../../adapters/etcd/cluster.js";
-import type { Connection, MemberEndpoint } from "../../cluster-file/connection.js";
-import type { ConnectionWorld } from "../../world/world.js";
-import { healthDeadline } from "./health.js";
+import type { Cluster, ListedMember } from "../../adapters/etcd/cluster.ts";
+import type { Connection, MemberEndpoint } from "../../cluster-file/connection.ts";
+import type { ConnectionWorld } from "../../world/world.ts";
+import { healthDeadline } from "./health.ts";
 import {
   servingIn,
   type EndpointObservation,
   type ListedObservation,
   type Observation,
   type ServingEndpoint,
-} from "./observation.js";
-import { observeMembers } from "./observe-members.js";
-import { perMember } from "./observe.js";
-import { answersRead } from "./following.js";
+} from "./observation.ts";
+import { observeMembers } from "./observe-members.ts";
+import { perMember } from "./observe.ts";
+import { answersRead } from "./following.ts";
 
 type Api = Pick<ConnectionWorld, "cluster" | "authority" | "clock">;
 

@@ -5,13 +5,13 @@ import {
   type ListedMember,
   type MemberListing,
   type MemberMetrics,
-} from "../../adapters/etcd/cluster.js";
-import type { Connection } from "../../cluster-file/connection.js";
-import type { ConnectionWorld } from "../../world/world.js";
-import { bootstrappedAnswers } from "./bootstrapped-answers.js";
-import { endpointAfter } from "./failed-request.js";
-import { isFounder } from "./founded-anew.js";
-import { deadlineOf } from "./health.js";
+} from "../../adapters/etcd/cluster.ts";
+import type { Connection } from "../../cluster-file/connection.ts";
+import type { ConnectionWorld } from "../../world/world.ts";
+import { bootstrappedAnswers } from "./bootstrapped-answers.ts";
+import { endpointAfter } from "./failed-request.ts";
+import { isFounder } from "./founded-anew.ts";
+import { deadlineOf } from "./health.ts";
 import {
   foundNameOf,
   identifyMembers,
@@ -19,11 +19,11 @@ import {
   newestListing,
   type SeenMembers,
   type UrlAnswer,
-} from "./identify-members.js";
-import { reporterOf, withMetrics } from "./member-metrics.js";
-import { observeEndpoint, observeEndpoints } from "./observe.js";
-import { findTwins } from "./twins.js";
-import { findUnheard } from "./unheard-peers.js";
+} from "./identify-members.ts";
+import { reporterOf, withMetrics } from "./member-metrics.ts";
+import { observeEndpoint, observeEndpoints } from "./observe.ts";
+import { findTwins } from "./twins.ts";
+import { findUnheard } from "./unheard-peers.ts";
 
 /** Milliseconds to connect to an advertised URL. It is short, since packets to another network are often dropped. */
 const dialDeadline = 2_000;

@@ -1,13 +1,13 @@
 /** A host is asked about the directories of the cluster file. If the member's unit names others, it is asked again. */
-import type { HostObservation, HostQuestion, Reachable } from "../../adapters/host/host.js";
-import type { MemberSpec, Spec } from "../../cluster-file/spec.js";
-import type { World } from "../../world/world.js";
-import { layoutInFile, movingParts, significantNames, snapOf, type DataLayout } from "./data-layout.js";
-import { moveRecordIn } from "./held-unit.js";
-import { isInPlace } from "./in-place.js";
-import { foldersOf } from "./member-start.js";
-import { dataFolders, questionAbout } from "./question.js";
-import { configIn } from "./unit-command.js";
+import type { HostObservation, HostQuestion, Reachable } from "../../adapters/host/host.ts";
+import type { MemberSpec, Spec } from "../../cluster-file/spec.ts";
+import type { World } from "../../world/world.ts";
+import { layoutInFile, movingParts, significantNames, snapOf, type DataLayout } from "./data-layout.ts";
+import { moveRecordIn } from "./held-unit.ts";
+import { isInPlace } from "./in-place.ts";
+import { foldersOf } from "./member-start.ts";
+import { dataFolders, questionAbout } from "./question.ts";
+import { configIn } from "./unit-command.ts";
 
 /** Whether quorate has written the member's unit, and has started its process if one runs. */
 export function runsByOwnUnit({ paths }: MemberSpec, host: Reachable): boolean {

@@ -1,29 +1,29 @@
 /** Observes all hosts and members in parallel: one round trip per host, one burst of requests per member. */
 import { basename } from "node:path";
-import { EtcdError, ifEtcdFails, isProxyListing, type Member } from "../../adapters/etcd/cluster.js";
-import type { HostQuestion, Reachable } from "../../adapters/host/host.js";
-import type { CrlCheck, CertificateCheck, InstalledSet } from "../../adapters/pki/authority.js";
-import { commonSkew } from "../../base/tls/clock-skew.js";
+import { EtcdError, ifEtcdFails, isProxyListing, type Member } from "../../adapters/etcd/cluster.ts";
+import type { HostQuestion, Reachable } from "../../adapters/host/host.ts";
+import type { CrlCheck, CertificateCheck, InstalledSet } from "../../adapters/pki/authority.ts";
+import { commonSkew } from "../../base/tls/clock-skew.ts";
 import {
   needsRecordedClient,
   specBehind,
   type Connection,
   type MemberEndpoint,
-} from "../../cluster-file/connection.js";
-import { everyone, everyPlace, type MemberSpec, type Spec } from "../../cluster-file/spec.js";
-import type { ConnectionWorld, World } from "../../world/world.js";
-import { mentionsAlarm, deadlineOf, healthDeadline } from "./health.js";
-import { observeAuth } from "./auth.js";
-import { endpointAfter } from "./failed-request.js";
-import { withLineage } from "./founded-anew.js";
-import { refuseNewerHostRecords } from "./host-records.js";
-import { skewsIn } from "./host-skews.js";
-import { readListing } from "./member-list.js";
-import { reachableHost, type EndpointObservation, type Observation } from "./observation.js";
-import { withSource } from "./observe-source.js";
-import { otherClientUrls, questionFor, trustPaths } from "./question.js";
-import { withFollowing } from "./following.js";
-import { installedSets } from "./member-tls.js";
+} from "../../cluster-file/connection.ts";
+import { everyone, everyPlace, type MemberSpec, type Spec } from "../../cluster-file/spec.ts";
+import type { ConnectionWorld, World } from "../../world/world.ts";
+import { mentionsAlarm, deadlineOf, healthDeadline } from "./health.ts";
+import { observeAuth } from "./auth.ts";
+import { endpointAfter } from "./failed-request.ts";
+import { withLineage } from "./founded-anew.ts";
+import { refuseNewerHostRecords } from "./host-records.ts";
+import { skewsIn } from "./host-skews.ts";
+import { readListing } from "./member-list.ts";
+import { reachableHost, type EndpointObservation, type Observation } from "./observation.ts";
+import { withSource } from "./observe-source.ts";
+import { otherClientUrls, questionFor, trustPaths } from "./question.ts";
+import { withFollowing } from "./following.ts";
+import { installedSets } from "./member-tls.ts";
 
 /**
  * @param versions releases to check on each host: the desired version, and those that the cluster may run now

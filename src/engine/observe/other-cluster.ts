@@ -1,8 +1,8 @@
 /** Which other cluster of quorate has a member on a host. Pure. */
-import type { Reachable } from "../../adapters/host/host.js";
-import { jsonIn } from "../../base/files/json.js";
-import type { MemberSpec, Spec } from "../../cluster-file/spec.js";
-import { configIn } from "./unit-command.js";
+import type { Reachable } from "../../adapters/host/host.ts";
+import { jsonIn } from "../../base/files/json.ts";
+import type { MemberSpec, Spec } from "../../cluster-file/spec.ts";
+import { configIn } from "./unit-command.ts";
 
 export interface OtherCluster {
   readonly name: string;

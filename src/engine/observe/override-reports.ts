@@ -1,8 +1,8 @@
 /** The same words for what overrides a member's unit, in a plan, in `status`, and at the end of a run. Pure. */
-import { byHand, quorate } from "../../base/errors/advice.js";
-import type { Remedy } from "../../base/errors/remedy.js";
-import { hidden, type Difference, type Override, type Overrides } from "./overrides.js";
-import { fromQuorate, startsEtcd } from "./unit-settings.js";
+import { byHand, quorate } from "../../base/errors/advice.ts";
+import type { Remedy } from "../../base/errors/remedy.ts";
+import { hidden, type Difference, type Override, type Overrides } from "./overrides.ts";
+import { fromQuorate, startsEtcd } from "./unit-settings.ts";
 
 export interface OverrideReport {
   readonly paths: readonly string[];

@@ -1,11 +1,11 @@
 /** Where drop-ins, or the running process, depart from a unit that quorate has written or is to write. Pure. */
-import type { OwnStart, Reachable } from "../../adapters/host/host.js";
-import { serviceSection, type ServiceSection } from "../../adapters/host/places/systemd/unit-file.js";
-import { everyFlag } from "../../cluster-file/flags/lines.js";
-import type { MemberSpec } from "../../cluster-file/spec.js";
-import { byText } from "./by-text.js";
-import { canonicalValue } from "./drift.js";
-import { configIn } from "./unit-command.js";
+import type { OwnStart, Reachable } from "../../adapters/host/host.ts";
+import { serviceSection, type ServiceSection } from "../../adapters/host/places/systemd/unit-file.ts";
+import { everyFlag } from "../../cluster-file/flags/lines.ts";
+import type { MemberSpec } from "../../cluster-file/spec.ts";
+import { byText } from "./by-text.ts";
+import { canonicalValue } from "./drift.ts";
+import { configIn } from "./unit-command.ts";
 import {
   isOfCommand,
   lastingCommand,
@@ -14,7 +14,7 @@ import {
   settingsOfUnit,
   startsEtcd,
   type UnitSettings,
-} from "./unit-settings.js";
+} from "./unit-settings.ts";
 
 /** One setting that is not as in the unit. It has no secret. */
 export interface Difference {

@@ -1,7 +1,7 @@
 /** The words for this machine's own certificate, which plans, verdicts and `certs` share. Pure. */
-import type { OwnCertificate } from "../../base/tls/own-certificate.js";
-import { byHand, quorate, withBlank } from "../../base/errors/advice.js";
-import type { Remedy } from "../../base/errors/remedy.js";
+import type { OwnCertificate } from "../../base/tls/own-certificate.ts";
+import { byHand, quorate, withBlank } from "../../base/errors/advice.ts";
+import type { Remedy } from "../../base/errors/remedy.ts";
 
 type Holder = Pick<OwnCertificate, "person" | "hasCaKey">;
 

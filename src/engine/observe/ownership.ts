@@ -1,13 +1,13 @@
 /** Who owns the place of a member on its host, judged by its marker, its process, its unit and static pods. Pure. */
-import { isAnyAddress } from "../../cluster-file/any-address.js";
-import { tidy, type MemberSpec, type Spec } from "../../cluster-file/spec.js";
-import { machinePlaceOf } from "../../cluster-file/target.js";
-import type { DataUser, Reachable } from "../../adapters/host/host.js";
-import { isInPlace } from "./in-place.js";
-import { readMarker } from "./member-marker.js";
-import { dataFolders } from "./question.js";
-import { supervisorOf } from "../../adapters/host/places/supervisors.js";
-import { isDefined, startIn } from "./member-start.js";
+import { isAnyAddress } from "../../cluster-file/any-address.ts";
+import { tidy, type MemberSpec, type Spec } from "../../cluster-file/spec.ts";
+import { machinePlaceOf } from "../../cluster-file/target.ts";
+import type { DataUser, Reachable } from "../../adapters/host/host.ts";
+import { isInPlace } from "./in-place.ts";
+import { readMarker } from "./member-marker.ts";
+import { dataFolders } from "./question.ts";
+import { supervisorOf } from "../../adapters/host/places/supervisors.ts";
+import { isDefined, startIn } from "./member-start.ts";
 
 /** The strongest evidence on the host. */
 export type Ownership =

@@ -2,11 +2,11 @@
  * Whether a member's peers would accept its connections. etcd compares the address that a connection comes from with
  * the names in the certificate that is shown (client/pkg/transport checkCertSAN), and the routes decide that address.
  */
-import { isIpHost } from "../../cluster-file/any-address.js";
-import type { MemberSpec, Spec } from "../../cluster-file/spec.js";
-import type { Route } from "../../adapters/host/host.js";
-import type { World } from "../../world/world.js";
-import { parseCertificate } from "../../base/tls/parse.js";
+import { isIpHost } from "../../cluster-file/any-address.ts";
+import type { MemberSpec, Spec } from "../../cluster-file/spec.ts";
+import type { Route } from "../../adapters/host/host.ts";
+import type { World } from "../../world/world.ts";
+import { parseCertificate } from "../../base/tls/parse.ts";
 
 export interface Peer {
   readonly name: string;

@@ -3,7 +3,7 @@
  * own dial has passed TCP, TLS and the peer's check of the cluster, and a writer once the peer's dial has
  * (rafthttp/stream.go). An open socket would show less: the peer may still refuse the certificate.
  */
-import { jsonIn } from "../../base/files/json.js";
+import { jsonIn } from "../../base/files/json.ts";
 
 const streamEvent = /^(established|lost|closed|stopped) TCP streaming connection with remote peer$/;
 /** The stream that carries votes and heartbeats. The other one is dialled in the same way. */

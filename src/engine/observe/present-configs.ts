@@ -1,8 +1,8 @@
-import type { MemberSpec, Spec } from "../../cluster-file/spec.js";
-import { readMarker } from "./member-marker.js";
-import { settingOf } from "./member-start.js";
-import { reachableHost, type Observation } from "./observation.js";
-import { configIn } from "./unit-command.js";
+import type { MemberSpec, Spec } from "../../cluster-file/spec.ts";
+import { readMarker } from "./member-marker.ts";
+import { settingOf } from "./member-start.ts";
+import { reachableHost, type Observation } from "./observation.ts";
+import { configIn } from "./unit-command.ts";
 
 /** What the members' units depend on besides the cluster file. */
 export const observedForUnits = (

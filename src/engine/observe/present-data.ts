@@ -1,7 +1,7 @@
 /** Where a member's data is now, which is not where the cluster file has it while a move is pending. Pure. */
-import type { Reachable } from "../../adapters/host/host.js";
-import type { MemberSpec, Spec } from "../../cluster-file/spec.js";
-import { moveFacts } from "./move-facts.js";
+import type { Reachable } from "../../adapters/host/host.ts";
+import type { MemberSpec, Spec } from "../../cluster-file/spec.ts";
+import { moveFacts } from "./move-facts.ts";
 
 export interface PresentData {
   /** The member with the directories that have its data. undefined: a copy is between its old and its final names. */

@@ -1,13 +1,13 @@
 /** Whether each voter applies a proposal now, on which the verdict and the plans rest alike. Changes no key. */
-import { asEtcdError, EtcdError, ifEtcdFails, type Cluster, type MemberStatus } from "../../adapters/etcd/cluster.js";
-import { refusalIn } from "../../adapters/etcd/keys/error-names.js";
-import type { Connection, MemberEndpoint } from "../../cluster-file/connection.js";
-import { ProposalFailed, proveCommit, type Committed } from "./commit.js";
-import { deadlineOf } from "./health.js";
-import { freshest } from "./member-list.js";
-import { servingIn, type Observation } from "./observation.js";
-import { perMember } from "./observe.js";
-import { quorumOf } from "./quorum.js";
+import { asEtcdError, EtcdError, ifEtcdFails, type Cluster, type MemberStatus } from "../../adapters/etcd/cluster.ts";
+import { refusalIn } from "../../adapters/etcd/keys/error-names.ts";
+import type { Connection, MemberEndpoint } from "../../cluster-file/connection.ts";
+import { ProposalFailed, proveCommit, type Committed } from "./commit.ts";
+import { deadlineOf } from "./health.ts";
+import { freshest } from "./member-list.ts";
+import { servingIn, type Observation } from "./observation.ts";
+import { perMember } from "./observe.ts";
+import { quorumOf } from "./quorum.ts";
 
 /** A voter that has given its status, with the URL at which it did. */
 export interface Voter extends MemberEndpoint {

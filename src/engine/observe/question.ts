@@ -1,18 +1,18 @@
 /** Derives from the spec what to observe on one host. */
 import { dirname, join } from "node:path";
-import type { HostObservation, HostQuestion } from "../../adapters/host/host.js";
-import type { MachinePlace } from "../../cluster-file/place.js";
-import { sharedPathsToObserve } from "../../cluster-file/shared-paths.js";
-import type { MemberSpec, ServiceSpec, Spec } from "../../cluster-file/spec.js";
-import { machinePlaceOf } from "../../cluster-file/target.js";
-import { platformKeeps, platformOfCluster } from "../../platforms/of-cluster.js";
-import { bareQuestion } from "../../world/bare-question.js";
-import { newNodeFile } from "./new-node.js";
-import { restoreRecordPath, stagedPath } from "./restore-record.js";
-import { recoveryPath } from "./recovery-record.js";
-import { startIn, startOf } from "./member-start.js";
-import { stopsPath } from "./stop-record.js";
-import { variableFilesOf } from "./secret-variables.js";
+import type { HostObservation, HostQuestion } from "../../adapters/host/host.ts";
+import type { MachinePlace } from "../../cluster-file/place.ts";
+import { sharedPathsToObserve } from "../../cluster-file/shared-paths.ts";
+import type { MemberSpec, ServiceSpec, Spec } from "../../cluster-file/spec.ts";
+import { machinePlaceOf } from "../../cluster-file/target.ts";
+import { platformKeeps, platformOfCluster } from "../../platforms/of-cluster.ts";
+import { bareQuestion } from "../../world/bare-question.ts";
+import { newNodeFile } from "./new-node.ts";
+import { restoreRecordPath, stagedPath } from "./restore-record.ts";
+import { recoveryPath } from "./recovery-record.ts";
+import { startIn, startOf } from "./member-start.ts";
+import { stopsPath } from "./stop-record.ts";
+import { variableFilesOf } from "./secret-variables.ts";
 
 /** The cluster's own folder for certificates: the parent folder may be shared, such as /etc/kubernetes/ssl. */
 export const trustRoot = (spec: Spec, member: MemberSpec): string => join(member.paths.certificates, spec.name);

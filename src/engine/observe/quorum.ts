@@ -1,5 +1,5 @@
 /** Quorum arithmetic. */
-import type { Facts, MemberFacts } from "./facts.js";
+import type { Facts, MemberFacts } from "./facts.ts";
 
 /** Voters that must be alive for a decision: a majority. */
 export const quorumOf = (voters: number): number => Math.floor(voters / 2) + 1;

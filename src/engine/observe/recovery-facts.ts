@@ -1,12 +1,12 @@
 /** Adds to the facts which data has the cluster's ID, and is not its member's all the same. */
-import { everyone, type Spec } from "../../cluster-file/spec.js";
-import type { Formed } from "../../adapters/records/ledger.js";
-import { otherOwner } from "./data-owner.js";
-import { withMember, type Facts } from "./facts.js";
-import { replacedData } from "./founded-anew.js";
-import { freshest } from "./member-list.js";
-import { reachableHost, type Observation } from "./observation.js";
-import { isOldMember, latestRecovery, progressOf, readRecovery, recoveryPath, removedBy } from "./recovery-record.js";
+import { everyone, type Spec } from "../../cluster-file/spec.ts";
+import type { Formed } from "../../adapters/records/ledger.ts";
+import { otherOwner } from "./data-owner.ts";
+import { withMember, type Facts } from "./facts.ts";
+import { replacedData } from "./founded-anew.ts";
+import { freshest } from "./member-list.ts";
+import { reachableHost, type Observation } from "./observation.ts";
+import { isOldMember, latestRecovery, progressOf, readRecovery, recoveryPath, removedBy } from "./recovery-record.ts";
 
 export const withOwners = (spec: Spec, observation: Observation, formed: Formed | undefined, facts: Facts): Facts =>
   withMisplaced(

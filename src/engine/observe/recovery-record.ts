@@ -1,11 +1,11 @@
 /** How far a recovery has come. The record is on the hosts, so that any operator can continue it. */
-import type { MemberSpec } from "../../cluster-file/spec.js";
-import { parseRecord } from "../../base/files/record-format.js";
-import type { Formed } from "../../adapters/records/ledger.js";
-import type { MemberStatus } from "../../adapters/etcd/cluster.js";
-import { isBeforeRecovery } from "../../data/lineage/compare.js";
-import { identityInStatus } from "../../data/lineage/identity.js";
-import { servingIn, type Observation } from "./observation.js";
+import type { MemberSpec } from "../../cluster-file/spec.ts";
+import { parseRecord } from "../../base/files/record-format.ts";
+import type { Formed } from "../../adapters/records/ledger.ts";
+import type { MemberStatus } from "../../adapters/etcd/cluster.ts";
+import { isBeforeRecovery } from "../../data/lineage/compare.ts";
+import { identityInStatus } from "../../data/lineage/identity.ts";
+import { servingIn, type Observation } from "./observation.ts";
 
 /** alone: the others are removed. checked: the survivor serves its data. compared: all members have the same data. */
 export const phases = ["begun", "alone", "checked", "compared", "done"] as const;

@@ -2,11 +2,11 @@
  * While no member returns the member list, a former member with data counts as a voter. But a removed member keeps its
  * data on a host that is off or cannot be written, and must not keep the others from being started.
  */
-import type { Formed } from "../../adapters/records/ledger.js";
-import type { MemberSpec, Spec } from "../../cluster-file/spec.js";
-import { withMember, type Facts } from "./facts.js";
-import { reachableHost, type Observation } from "./observation.js";
-import { isUnwritable } from "./writable-disks.js";
+import type { Formed } from "../../adapters/records/ledger.ts";
+import type { MemberSpec, Spec } from "../../cluster-file/spec.ts";
+import { withMember, type Facts } from "./facts.ts";
+import { reachableHost, type Observation } from "./observation.ts";
+import { isUnwritable } from "./writable-disks.ts";
 
 /**
  * The last member list in the records may be out of date. So it is believed only of hosts on which no plan moves data.

@@ -1,8 +1,8 @@
 /** What the hosts' records of a restore add to the facts. */
-import type { MemberSpec, Spec } from "../../cluster-file/spec.js";
-import type { MemberFacts } from "./facts.js";
-import { reachableHost, type Observation } from "./observation.js";
-import { latestRestore, restoreOn, stagedPath, type PhasedRecord } from "./restore-record.js";
+import type { MemberSpec, Spec } from "../../cluster-file/spec.ts";
+import type { MemberFacts } from "./facts.ts";
+import { reachableHost, type Observation } from "./observation.ts";
+import { latestRestore, restoreOn, stagedPath, type PhasedRecord } from "./restore-record.ts";
 
 export function restoreFacts(observation: Observation, member: MemberSpec): Pick<MemberFacts, "staged" | "restore"> {
   const staged = reachableHost(observation, member.name)?.texts[stagedPath(member)];

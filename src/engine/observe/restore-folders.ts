@@ -1,6 +1,6 @@
 /** Where new data waits on a host, and where the old data is kept. */
-import type { DataDirectory, Reachable } from "../../adapters/host/host.js";
-import type { MemberSpec } from "../../cluster-file/spec.js";
+import type { DataDirectory, Reachable } from "../../adapters/host/host.ts";
+import type { MemberSpec } from "../../cluster-file/spec.ts";
 
 export type RestoreFolder = DataDirectory & Readonly<Record<"staged" | "aside", string>>;
 

@@ -1,10 +1,10 @@
 /** What a host had before a restore, so that any operator can undo the restore while it is unfinished. */
-import type { MemberSpec } from "../../cluster-file/spec.js";
-import { parseRecord } from "../../base/files/record-format.js";
-import type { Host, OwnedPath } from "../../adapters/host/host.js";
-import type { Formed } from "../../adapters/records/ledger.js";
-import type { RestoreFolder } from "./restore-folders.js";
-import { keptPath } from "./restore-record.js";
+import type { MemberSpec } from "../../cluster-file/spec.ts";
+import { parseRecord } from "../../base/files/record-format.ts";
+import type { Host, OwnedPath } from "../../adapters/host/host.ts";
+import type { Formed } from "../../adapters/records/ledger.ts";
+import type { RestoreFolder } from "./restore-folders.ts";
+import { keptPath } from "./restore-record.ts";
 
 export interface KeptFile extends OwnedPath {
   /** undefined when there was no such file. */

@@ -1,9 +1,9 @@
 /** What each host records of a restore, so that any operator can continue it without the backup. */
 import { join } from "node:path";
-import type { RestoredPoint } from "../../adapters/records/ledger.js";
-import type { MemberSpec, Spec } from "../../cluster-file/spec.js";
-import { parseRecord } from "../../base/files/record-format.js";
-import { reachableHost, type Observation } from "./observation.js";
+import type { RestoredPoint } from "../../adapters/records/ledger.ts";
+import type { MemberSpec, Spec } from "../../cluster-file/spec.ts";
+import { parseRecord } from "../../base/files/record-format.ts";
+import { reachableHost, type Observation } from "./observation.ts";
 
 /** begun: the old data is in place. replaced: the new data is. checked: the members may serve clients. */
 export const restorePhases = ["begun", "replaced", "checked", "done"] as const;

@@ -1,6 +1,6 @@
 /** The users that quorate has created, and that the cluster file no longer names. */
-import type { AuthSpec } from "../../cluster-file/auth-spec.js";
-import type { World } from "../../world/world.js";
+import type { AuthSpec } from "../../cluster-file/auth-spec.ts";
+import type { World } from "../../world/world.ts";
 
 export interface RetiredUser {
   readonly user: string;

@@ -2,11 +2,11 @@
  * Members that have applied the same entries must have the same revision. Statuses are taken at different instants, and
  * the numbers in one status are too, so a member is said to lack revisions only by the order of several answers.
  */
-import { asEtcdError, EtcdError, hasFullStatus, type Cluster, type MemberStatus } from "../../adapters/etcd/cluster.js";
-import type { MemberEndpoint } from "../../cluster-file/connection.js";
-import { isBeforeRecovery } from "../../data/lineage/compare.js";
-import { identityInStatus } from "../../data/lineage/identity.js";
-import { highest } from "./observation.js";
+import { asEtcdError, EtcdError, hasFullStatus, type Cluster, type MemberStatus } from "../../adapters/etcd/cluster.ts";
+import type { MemberEndpoint } from "../../cluster-file/connection.ts";
+import { isBeforeRecovery } from "../../data/lineage/compare.ts";
+import { identityInStatus } from "../../data/lineage/identity.ts";
+import { highest } from "./observation.ts";
 
 export interface MemberRevision {
   readonly name: string;

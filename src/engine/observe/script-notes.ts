@@ -1,9 +1,9 @@
 /** Finds the notes that start scripts keep beside the members' data. Pure. */
 import { posix } from "node:path";
-import type { Reachable } from "../../adapters/host/host.js";
-import type { MemberSpec } from "../../cluster-file/spec.js";
-import type { NotesByMember, ScriptNote } from "../../cluster-file/start-script.js";
-import { reachableHost, type Observation } from "./observation.js";
+import type { Reachable } from "../../adapters/host/host.ts";
+import type { MemberSpec } from "../../cluster-file/spec.ts";
+import type { NotesByMember, ScriptNote } from "../../cluster-file/start-script.ts";
+import { reachableHost, type Observation } from "./observation.ts";
 
 type Ids = Readonly<Record<"clusterId" | "memberId", string>>;
 

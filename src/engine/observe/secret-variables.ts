@@ -4,12 +4,12 @@
  * finds its own value. Pure.
  */
 import { join } from "node:path";
-import type { Reachable } from "../../adapters/host/host.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import { Secret } from "../../base/errors/secret.js";
-import { digestOf, sha256Of } from "../../base/files/digest.js";
-import type { MemberSpec, Spec } from "../../cluster-file/spec.js";
-import { configIn } from "./unit-command.js";
+import type { Reachable } from "../../adapters/host/host.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { Secret } from "../../base/errors/secret.ts";
+import { digestOf, sha256Of } from "../../base/files/digest.ts";
+import type { MemberSpec, Spec } from "../../cluster-file/spec.ts";
+import { configIn } from "./unit-command.ts";
 
 /** It has no secret, so it may be part of a plan. */
 export interface VariableFile {

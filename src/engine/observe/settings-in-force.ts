@@ -1,9 +1,9 @@
 /** The flags of one etcd → the settings that a cluster file would have for them. Pure. */
-import { forbiddenFlag } from "../../cluster-file/flags/forbidden.js";
-import { everyFlag, flagsOf } from "../../cluster-file/flags/lines.js";
-import { lineOf } from "../../base/versions/versions.js";
-import { isDefault } from "./defaults.js";
-import type { Flags } from "./flags.js";
+import { forbiddenFlag } from "../../cluster-file/flags/forbidden.ts";
+import { everyFlag, flagsOf } from "../../cluster-file/flags/lines.ts";
+import { lineOf } from "../../base/versions/versions.ts";
+import { isDefault } from "./defaults.ts";
+import type { Flags } from "./flags.ts";
 
 /** Whether this version lacks the flag: etcd ignores its variable, but would not start with it on the command line. */
 export const isIgnored = (name: string, version: string): boolean => !flagsOf(version).includes(name);

@@ -3,11 +3,11 @@
  * The copy of the CA is a file that no step changes or removes.
  */
 import { basename, dirname, join } from "node:path";
-import type { Reachable } from "../../adapters/host/host.js";
-import { directoriesAbove, linksIn, sharedPaths } from "../../cluster-file/shared-paths.js";
-import type { LinkName, LinkPaths, MemberSpec, Spec } from "../../cluster-file/spec.js";
-import type { MemberFacts } from "./facts.js";
-import { releasePath, trustPaths } from "./question.js";
+import type { Reachable } from "../../adapters/host/host.ts";
+import { directoriesAbove, linksIn, sharedPaths } from "../../cluster-file/shared-paths.ts";
+import type { LinkName, LinkPaths, MemberSpec, Spec } from "../../cluster-file/spec.ts";
+import type { MemberFacts } from "./facts.ts";
+import { releasePath, trustPaths } from "./question.ts";
 
 /** Certificates are linked through `live`, so neither a renewal nor new keys change these links. */
 export function linkTarget(spec: Spec, member: MemberSpec, name: LinkName, version: string): string {

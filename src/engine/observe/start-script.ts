@@ -1,7 +1,7 @@
 /** The commands of a shell script, such as the one that starts etcd, as far as they can be told without running it. */
-import type { Command } from "./flags.js";
-import { argumentsForEtcd, startsEtcd } from "./shell/programs.js";
-import { traceStart, type Surroundings } from "./shell/trace.js";
+import type { Command } from "./flags.ts";
+import { argumentsForEtcd, startsEtcd } from "./shell/programs.ts";
+import { traceStart, type Surroundings } from "./shell/trace.ts";
 
 type Variables = Command["environment"];
 

@@ -1,12 +1,12 @@
 /** The manifest of a static pod → etcd's command line, and the host's paths for those in the container. */
-import { byHand, quorate } from "../../base/errors/advice.js";
-import type { Remedy } from "../../base/errors/remedy.js";
-import { firstYamlIn } from "../../base/files/yaml.js";
-import { versionOfImage } from "../../base/versions/image.js";
-import type { MemberSpec } from "../../cluster-file/spec.js";
-import { byText } from "./by-text.js";
-import { unknown, type Command, type Flags } from "./flags.js";
-import { hostPathOf, type Mount } from "./settings/mounts.js";
+import { byHand, quorate } from "../../base/errors/advice.ts";
+import type { Remedy } from "../../base/errors/remedy.ts";
+import { firstYamlIn } from "../../base/files/yaml.ts";
+import { versionOfImage } from "../../base/versions/image.ts";
+import type { MemberSpec } from "../../cluster-file/spec.ts";
+import { byText } from "./by-text.ts";
+import { unknown, type Command, type Flags } from "./flags.ts";
+import { hostPathOf, type Mount } from "./settings/mounts.ts";
 
 export interface StaticPod extends Command {
   /** Path in the container → path on the host. */

@@ -2,13 +2,13 @@
  * The record of `quorate stop MEMBER`, which every host of the cluster gets. A record proves nothing by itself: it
  * stands only for as long as nothing shows that its member has run since.
  */
-import type { HostObservation, Reachable } from "../../adapters/host/host.js";
-import { parseRecord, recordText } from "../../base/files/record-format.js";
-import type { MemberSpec } from "../../cluster-file/spec.js";
-import { equal } from "./facts.js";
-import { freshest } from "./member-list.js";
-import { reachableHost, type Observation } from "./observation.js";
-import type { RequestedStop } from "./requested-stop.js";
+import type { HostObservation, Reachable } from "../../adapters/host/host.ts";
+import { parseRecord, recordText } from "../../base/files/record-format.ts";
+import type { MemberSpec } from "../../cluster-file/spec.ts";
+import { equal } from "./facts.ts";
+import { freshest } from "./member-list.ts";
+import { reachableHost, type Observation } from "./observation.ts";
+import type { RequestedStop } from "./requested-stop.ts";
 
 export interface StopRecord extends RequestedStop {
   readonly member: string;

@@ -1,5 +1,5 @@
 /** Compares the members in a v3 store, on which etcd relies from 3.6 on, with the member list. Pure. */
-import type { ListedMember, StoredMembers } from "../../adapters/etcd/cluster.js";
+import type { ListedMember, StoredMembers } from "../../adapters/etcd/cluster.ts";
 
 export type MemberMismatch =
   | { readonly kind: "zombie"; readonly id: string }

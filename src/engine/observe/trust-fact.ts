@@ -1,9 +1,9 @@
 /** The state of a member's certificates and keys, as one fact. */
-import type { Reachable } from "../../adapters/host/host.js";
-import type { CertificateCheck } from "../../adapters/pki/authority.js";
-import type { MemberSpec, Spec } from "../../cluster-file/spec.js";
-import type { MemberFacts } from "./facts.js";
-import { trustPaths } from "./question.js";
+import type { Reachable } from "../../adapters/host/host.ts";
+import type { CertificateCheck } from "../../adapters/pki/authority.ts";
+import type { MemberSpec, Spec } from "../../cluster-file/spec.ts";
+import type { MemberFacts } from "./facts.ts";
+import { trustPaths } from "./question.ts";
 
 export function trustFact(
   spec: Spec,

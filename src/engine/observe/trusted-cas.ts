@@ -1,5 +1,5 @@
 /** Sets of CAs in the format of facts: sorted fingerprints, joined with "+". */
-import type { MemberFacts } from "./facts.js";
+import type { MemberFacts } from "./facts.ts";
 
 export const joinCas = (cas: readonly string[]): string => [...new Set(cas)].sort().join("+");
 

@@ -2,7 +2,7 @@
  * An endpoint, a process and a member ID are three things. Two endpoints that report one ID may lead to one process, or
  * to twins: processes on copies of one disk, or started with the same default flags.
  */
-import { ifEtcdFails, type Cluster, type Member, type MemberStatus } from "../../adapters/etcd/cluster.js";
+import { ifEtcdFails, type Cluster, type Member, type MemberStatus } from "../../adapters/etcd/cluster.ts";
 
 export interface AnsweringUrl {
   readonly url: string;

@@ -2,10 +2,10 @@
  * A peer is connected while bytes arrive from it. A host that vanishes closes no connection, and etcd calls it active
  * until TCP gives up, which takes minutes.
  */
-import type { MemberMetrics, PeerLink } from "../../adapters/etcd/cluster.js";
-import type { ConnectionWorld } from "../../world/world.js";
-import { healthDeadline } from "./health.js";
-import { reporterOf } from "./member-metrics.js";
+import type { MemberMetrics, PeerLink } from "../../adapters/etcd/cluster.ts";
+import type { ConnectionWorld } from "../../world/world.ts";
+import { healthDeadline } from "./health.ts";
+import { reporterOf } from "./member-metrics.ts";
 
 type Values = MemberMetrics["values"];
 

@@ -1,7 +1,7 @@
 /** A systemd unit or a run script → the command line and the variables that it gives etcd. Pure. */
-import { expanded, serviceSection, splitWords, startedBy } from "../../adapters/host/places/systemd/unit-file.js";
-import { unknown, type Command } from "./flags.js";
-import { afterLaunchers } from "./shell/programs.js";
+import { expanded, serviceSection, splitWords, startedBy } from "../../adapters/host/places/systemd/unit-file.ts";
+import { unknown, type Command } from "./flags.ts";
+import { afterLaunchers } from "./shell/programs.ts";
 
 /** QUORATE_CONFIG in a unit or run script; undefined in one that quorate did not write. */
 export const configIn = (text: string): string | undefined => /QUORATE_CONFIG=["']?([0-9a-z.+]+)/.exec(text)?.[1];

@@ -8,11 +8,11 @@ import {
   splitWords,
   startedBy,
   type ServiceSection,
-} from "../../adapters/host/places/systemd/unit-file.js";
-import { variableOf } from "../../cluster-file/flags/lines.js";
-import { flagsInForce, type Command } from "./flags.js";
-import { commandOfRunScript, withoutLauncher } from "./unit-command.js";
-import { variableFilesIn } from "./secret-variables.js";
+} from "../../adapters/host/places/systemd/unit-file.ts";
+import { variableOf } from "../../cluster-file/flags/lines.ts";
+import { flagsInForce, type Command } from "./flags.ts";
+import { commandOfRunScript, withoutLauncher } from "./unit-command.ts";
+import { variableFilesIn } from "./secret-variables.ts";
 
 /**
  * Values by the name of a setting, which is one of: `program`; a flag, as `--name`; a variable, as `$GOGC`; a directive

@@ -1,5 +1,5 @@
 /** The state of a cluster. Types only, so that browser code can use them. */
-import type { Instructions } from "../../base/errors/remedy.js";
+import type { Instructions } from "../../base/errors/remedy.ts";
 
 /** What `next` was made of. A verdict that an earlier release has saved has only `next`. */
 type MadeOf = Partial<Omit<Instructions, "next">>;

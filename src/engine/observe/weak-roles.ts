@@ -1,10 +1,10 @@
 /** Whether a cluster's etcd keeps a limited key within its rights, and the refusal of a new one where it does not. */
-import { byHand, joined, quorate, unlessKept } from "../../base/errors/advice.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import type { Remedy } from "../../base/errors/remedy.js";
-import { weakRolesOf, type WeakRoles } from "../../base/versions/weak-roles.js";
-import type { Spec } from "../../cluster-file/spec.js";
-import type { World } from "../../world/world.js";
+import { byHand, joined, quorate, unlessKept } from "../../base/errors/advice.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import type { Remedy } from "../../base/errors/remedy.ts";
+import { weakRolesOf, type WeakRoles } from "../../base/versions/weak-roles.ts";
+import type { Spec } from "../../cluster-file/spec.ts";
+import type { World } from "../../world/world.ts";
 
 /** Milliseconds for a member's status. */
 const deadline = 3_000;

@@ -1,10 +1,10 @@
 /** The observation that the loss of some members' data would leave, for a rehearsal. Pure. */
 import { posix } from "node:path";
-import type { HostObservation } from "../../adapters/host/host.js";
-import type { MemberSpec, Spec } from "../../cluster-file/spec.js";
-import { servingIn, type EndpointObservation, type Observation } from "./observation.js";
-import { peersIn } from "./observe.js";
-import { quorumOf } from "./quorum.js";
+import type { HostObservation } from "../../adapters/host/host.ts";
+import type { MemberSpec, Spec } from "../../cluster-file/spec.ts";
+import { servingIn, type EndpointObservation, type Observation } from "./observation.ts";
+import { peersIn } from "./observe.ts";
+import { quorumOf } from "./quorum.ts";
 
 const noAnswer: EndpointObservation = {
   state: "silent",

@@ -1,9 +1,9 @@
 /** Whether the disks of a member can be written, as the observation of its host shows it. Unknown is no fault. */
-import type { DiskFact, Reachable } from "../../adapters/host/host.js";
-import type { MemberSpec } from "../../cluster-file/spec.js";
-import { dataFolders } from "./question.js";
-import { logBytes } from "./database.js";
-import { isReadOnlyForMember } from "./disk-room.js";
+import type { DiskFact, Reachable } from "../../adapters/host/host.ts";
+import type { MemberSpec } from "../../cluster-file/spec.ts";
+import { dataFolders } from "./question.ts";
+import { logBytes } from "./database.ts";
+import { isReadOnlyForMember } from "./disk-room.ts";
 
 /** Bytes for a few small files, such as a lock, a journal and a unit. A disk with less counts as full. */
 export const filesRoom: number = 2 ** 20;

@@ -1,6 +1,6 @@
 /** Bootstrap settings for a member without data; etcd ignores them once it has data. */
-import type { Facts } from "../observe/facts.js";
-import type { MemberSpec, Spec } from "../../cluster-file/spec.js";
+import type { Facts } from "../observe/facts.ts";
+import type { MemberSpec, Spec } from "../../cluster-file/spec.ts";
 
 /** Variables in the file of bootstrap settings. */
 export const bootstrapVariables = [

@@ -1,15 +1,15 @@
 /** A plan, checked for what its steps need. Where a disk is in the way, it is made again without that host. */
-import { planKeepingConnections } from "./connections/keep-connections.js";
-import { converge } from "./converge.js";
-import { goalFor } from "./goals/goals.js";
-import type { HazardContext } from "./hazards.js";
-import { diskProblems } from "./hazards/disks.js";
-import { needsIn, unmetNeeds } from "./hazards/needs.js";
-import { hazardsOfSteps } from "./hazards/of-steps.js";
-import { leavingAlone, leftAloneProblems } from "./left-alone.js";
-import { refused, type Plan, type Problem } from "./plan.js";
-import { kindOf, type Step } from "../steps/kinds.js";
-import { planSettlingMoves } from "./settle-moves.js";
+import { planKeepingConnections } from "./connections/keep-connections.ts";
+import { converge } from "./converge.ts";
+import { goalFor } from "./goals/goals.ts";
+import type { HazardContext } from "./hazards.ts";
+import { diskProblems } from "./hazards/disks.ts";
+import { needsIn, unmetNeeds } from "./hazards/needs.ts";
+import { hazardsOfSteps } from "./hazards/of-steps.ts";
+import { leavingAlone, leftAloneProblems } from "./left-alone.ts";
+import { refused, type Plan, type Problem } from "./plan.ts";
+import { kindOf, type Step } from "../steps/kinds.ts";
+import { planSettlingMoves } from "./settle-moves.ts";
 
 interface Checked {
   readonly plan: Plan;

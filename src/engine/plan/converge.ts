@@ -2,16 +2,16 @@
  * Planning is simulation: the stage of the first rule that proposes one is appended, its effects are applied to the
  * facts, and so on until no rule proposes anything.
  */
-import type { Connection } from "../../cluster-file/connection.js";
-import { invariant } from "../../base/errors/errors.js";
-import { quorum, formatQuorum, recoveringQuorum, restoringQuorum } from "../observe/quorum.js";
-import type { Facts } from "../observe/facts.js";
-import { effectOf } from "../steps/kinds.js";
-import { goalFor } from "./goals/goals.js";
-import { refused, type Goal, type Plan, type Problem, type Stage } from "./plan.js";
-import { inPhase } from "./trust-phase.js";
-import { firstProposed, type Rule, type PlanRequest } from "./request.js";
-import { rulesWithClients, unmetWithClients } from "./clients/with-clients.js";
+import type { Connection } from "../../cluster-file/connection.ts";
+import { invariant } from "../../base/errors/errors.ts";
+import { quorum, formatQuorum, recoveringQuorum, restoringQuorum } from "../observe/quorum.ts";
+import type { Facts } from "../observe/facts.ts";
+import { effectOf } from "../steps/kinds.ts";
+import { goalFor } from "./goals/goals.ts";
+import { refused, type Goal, type Plan, type Problem, type Stage } from "./plan.ts";
+import { inPhase } from "./trust-phase.ts";
+import { firstProposed, type Rule, type PlanRequest } from "./request.ts";
+import { rulesWithClients, unmetWithClients } from "./clients/with-clients.ts";
 
 /** Upper bound on stages; exceeding it means that a rule does not converge. */
 const stageLimit = 200;

@@ -1,15 +1,15 @@
 /** Members that keep failing and that no step repairs: while there is one, a plan must not report "nothing to do". */
-import { count } from "../../base/errors/count.js";
-import { again, byHand } from "../../base/errors/advice.js";
-import { generally } from "../../base/errors/instructions.js";
-import { adviceOf } from "../../base/errors/advised.js";
-import { failureIn } from "../diagnosis/etcd-failure.js";
-import { worstLines } from "../diagnosis/evidence/log/etcd-log.js";
-import { reachableHost, type Observation } from "../observe/observation.js";
-import { kindOf } from "../steps/kinds.js";
-import { affectsMember } from "../steps/step.js";
-import type { Spec } from "../../cluster-file/spec.js";
-import type { Plan, Problem } from "./plan.js";
+import { count } from "../../base/errors/count.ts";
+import { again, byHand } from "../../base/errors/advice.ts";
+import { generally } from "../../base/errors/instructions.ts";
+import { adviceOf } from "../../base/errors/advised.ts";
+import { failureIn } from "../diagnosis/etcd-failure.ts";
+import { worstLines } from "../diagnosis/evidence/log/etcd-log.ts";
+import { reachableHost, type Observation } from "../observe/observation.ts";
+import { kindOf } from "../steps/kinds.ts";
+import { affectsMember } from "../steps/step.ts";
+import type { Spec } from "../../cluster-file/spec.ts";
+import type { Plan, Problem } from "./plan.ts";
 
 /** Number of restarts by the supervisor after which another restart is not expected to help. */
 export const restartsTolerated = 3;

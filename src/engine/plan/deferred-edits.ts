@@ -1,10 +1,10 @@
 /** Edits of the cluster file for which a plan has no step. Each gets a notice that says when it takes effect. */
-import { byHand, quorate, withBlank } from "../../base/errors/advice.js";
-import type { Remedy } from "../../base/errors/remedy.js";
-import type { Spec, TlsSpec } from "../../cluster-file/spec.js";
-import { adviceFor } from "../../platforms/of-cluster.js";
-import type { Step } from "../steps/kinds.js";
-import type { Problem } from "./plan.js";
+import { byHand, quorate, withBlank } from "../../base/errors/advice.ts";
+import type { Remedy } from "../../base/errors/remedy.ts";
+import type { Spec, TlsSpec } from "../../cluster-file/spec.ts";
+import { adviceFor } from "../../platforms/of-cluster.ts";
+import type { Step } from "../steps/kinds.ts";
+import type { Problem } from "./plan.ts";
 
 interface DeferredEdit {
   readonly field: string;

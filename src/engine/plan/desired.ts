@@ -1,16 +1,16 @@
 /** spec → the exact files and facts of one host. */
-import type { OwnedPath, Owner } from "../../adapters/host/host.js";
-import { ownersConfig, supervisorOf } from "../../adapters/host/places/supervisors.js";
-import { platformKeeps } from "../../platforms/of-cluster.js";
-import type { Observation } from "../observe/observation.js";
-import { observedForUnits } from "../observe/present-configs.js";
-import { bootstrapPath, dataFolders, trustRoot } from "../observe/question.js";
-import { revealed, variableFilesOf, type VariableFile } from "../observe/secret-variables.js";
-import { joinCas } from "../observe/trusted-cas.js";
-import type { MemberSpec, Spec } from "../../cluster-file/spec.js";
-import { bootstrapVariables, formingText } from "./bootstrap.js";
-import { etcdArguments } from "./etcd-arguments.js";
-import { settingsDigest } from "./settings-digest.js";
+import type { OwnedPath, Owner } from "../../adapters/host/host.ts";
+import { ownersConfig, supervisorOf } from "../../adapters/host/places/supervisors.ts";
+import { platformKeeps } from "../../platforms/of-cluster.ts";
+import type { Observation } from "../observe/observation.ts";
+import { observedForUnits } from "../observe/present-configs.ts";
+import { bootstrapPath, dataFolders, trustRoot } from "../observe/question.ts";
+import { revealed, variableFilesOf, type VariableFile } from "../observe/secret-variables.ts";
+import { joinCas } from "../observe/trusted-cas.ts";
+import type { MemberSpec, Spec } from "../../cluster-file/spec.ts";
+import { bootstrapVariables, formingText } from "./bootstrap.ts";
+import { etcdArguments } from "./etcd-arguments.ts";
+import { settingsDigest } from "./settings-digest.ts";
 
 export interface Desired {
   readonly directories: readonly OwnedPath[];

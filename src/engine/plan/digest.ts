@@ -1,5 +1,5 @@
-import { sha256Of } from "../../base/files/digest.js";
-import type { Plan } from "./plan.js";
+import { sha256Of } from "../../base/files/digest.ts";
+import type { Plan } from "./plan.ts";
 
 /** Digest of all stages. Times in the names of folders that are moved aside are left out. */
 export const digestOf = ({ stages }: Plan): string =>

@@ -1,7 +1,7 @@
 /** Members that serve without being connected with the others: no member may be restarted then. */
-import { brokenLinks } from "../observe/connections.js";
-import type { Observation } from "../observe/observation.js";
-import type { Plan, Problem } from "./plan.js";
+import { brokenLinks } from "../observe/connections.ts";
+import type { Observation } from "../observe/observation.ts";
+import type { Plan, Problem } from "./plan.ts";
 
 /** Problems to add to a plan that is refused or has stages. For any other plan, the conformance check reports them. */
 export function disconnectedMembers(

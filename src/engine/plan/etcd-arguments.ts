@@ -1,9 +1,9 @@
 /** spec → the etcd command line of one member. */
 import { join } from "node:path";
-import { allowedPeerName } from "../../adapters/pki/names.js";
-import { releasePath, trustPaths } from "../observe/question.js";
-import type { MemberSpec, Spec } from "../../cluster-file/spec.js";
-import { effectiveSettings } from "./etcd-settings.js";
+import { allowedPeerName } from "../../adapters/pki/names.ts";
+import { releasePath, trustPaths } from "../observe/question.ts";
+import type { MemberSpec, Spec } from "../../cluster-file/spec.ts";
+import { effectiveSettings } from "./etcd-settings.ts";
 
 /** By flag name without dashes; undefined: the flag is not set. */
 type Flags = Readonly<Record<string, string | undefined>>;

@@ -1,7 +1,7 @@
 /** Settings that quorate adds to those of the user, in the spelling of the etcd version that reads them. */
-import { settingsFor, type VersionSettings } from "../../cluster-file/flags/translate.js";
-import { compareVersions } from "../../base/versions/versions.js";
-import type { HazardCheck } from "./hazards.js";
+import { settingsFor, type VersionSettings } from "../../cluster-file/flags/translate.ts";
+import { compareVersions } from "../../base/versions/versions.ts";
+import type { HazardCheck } from "./hazards.ts";
 
 /**
  * No version of etcd checks for corruption by default, although both checks are cheap (website

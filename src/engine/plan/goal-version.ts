@@ -3,13 +3,13 @@
  * special case: the next version follows from those that the members run, and when all run it, the same rules continue
  * with the one after. A new member never starts with a newer version than the cluster has.
  */
-import { type Facts, type MemberFacts, factsAbout } from "../observe/facts.js";
-import { isHealthy, isVoter } from "../observe/quorum.js";
-import type { MemberSpec, Spec } from "../../cluster-file/spec.js";
-import { desiredOf, type Desired } from "./desired.js";
-import { refusalOf } from "../../base/versions/hazards.js";
-import { compareVersions, lineOf } from "../../base/versions/versions.js";
-import type { PlanRequest } from "./request.js";
+import { type Facts, type MemberFacts, factsAbout } from "../observe/facts.ts";
+import { isHealthy, isVoter } from "../observe/quorum.ts";
+import type { MemberSpec, Spec } from "../../cluster-file/spec.ts";
+import { desiredOf, type Desired } from "./desired.ts";
+import { refusalOf } from "../../base/versions/hazards.ts";
+import { compareVersions, lineOf } from "../../base/versions/versions.ts";
+import type { PlanRequest } from "./request.ts";
 
 /** Position on the upgrade path, the same for all members. Cached, because every rule needs it for each member. */
 interface Course {

@@ -1,7 +1,7 @@
 /** Matches the words of `--gone` with etcd's member list. */
-import type { ListedMember } from "../../adapters/etcd/cluster.js";
-import type { MemberAddresses } from "../../cluster-file/machines.js";
-import { peerAddressesOf, replacedName } from "../../cluster-file/replaced-member.js";
+import type { ListedMember } from "../../adapters/etcd/cluster.ts";
+import type { MemberAddresses } from "../../cluster-file/machines.ts";
+import { peerAddressesOf, replacedName } from "../../cluster-file/replaced-member.ts";
 
 /** A member that was found on its host, in its pod or in its container. */
 export type FoundAddress = Pick<MemberAddresses, "name" | "peerUrl">;

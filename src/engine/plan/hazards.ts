@@ -1,17 +1,17 @@
 /** What may prevent a plan, found in the observation before planning. One small check per hazard; all are run. */
-import type { Connection } from "../../cluster-file/connection.js";
-import type { Observation } from "../observe/observation.js";
-import type { Facts } from "../observe/facts.js";
-import type { Spec } from "../../cluster-file/spec.js";
-import { goalFor } from "./goals/goals.js";
-import { expiryHazards } from "./hazards/expiry.js";
-import { shutOutHazards } from "./hazards/own-certificate.js";
-import { otherFilesHazards, ownershipHazards } from "./hazards/ownership.js";
-import { unfinishedHazards } from "./hazards/unfinished.js";
-import type { Goal, Problem } from "./plan.js";
-import type { PlanRequest } from "./request.js";
-import type { TlsOutlook } from "./connections/simulate.js";
-import type { UnresolvedNames } from "./hazards/names.js";
+import type { Connection } from "../../cluster-file/connection.ts";
+import type { Observation } from "../observe/observation.ts";
+import type { Facts } from "../observe/facts.ts";
+import type { Spec } from "../../cluster-file/spec.ts";
+import { goalFor } from "./goals/goals.ts";
+import { expiryHazards } from "./hazards/expiry.ts";
+import { shutOutHazards } from "./hazards/own-certificate.ts";
+import { otherFilesHazards, ownershipHazards } from "./hazards/ownership.ts";
+import { unfinishedHazards } from "./hazards/unfinished.ts";
+import type { Goal, Problem } from "./plan.ts";
+import type { PlanRequest } from "./request.ts";
+import type { TlsOutlook } from "./connections/simulate.ts";
+import type { UnresolvedNames } from "./hazards/names.ts";
 
 export interface HazardContext<C extends Connection = Spec> {
   readonly spec: C;

@@ -1,6 +1,6 @@
 /** Which members a repair keeps from being started by something else, and from when. Pure. */
-import { kindOf, type Step } from "../steps/kinds.js";
-import { isRepair, type Plan } from "./plan.js";
+import { kindOf, type Step } from "../steps/kinds.ts";
+import { isRepair, type Plan } from "./plan.ts";
 
 export interface Hold {
   readonly member: string;

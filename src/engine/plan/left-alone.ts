@@ -2,17 +2,17 @@
  * A host that answers and cannot be written must not stop the cure. The rules get the facts of a host that is off, for
  * which they have a way already. It is still observed and compared, and its member is stopped where that is due.
  */
-import { byHand, quorate } from "../../base/errors/advice.js";
-import { adviceFor } from "../../platforms/of-cluster.js";
-import { factsAbout, withMember, type Facts } from "../observe/facts.js";
-import { unknownHost } from "../observe/host-facts.js";
-import type { HazardContext } from "./hazards.js";
-import type { Plan, Problem } from "./plan.js";
+import { byHand, quorate } from "../../base/errors/advice.ts";
+import { adviceFor } from "../../platforms/of-cluster.ts";
+import { factsAbout, withMember, type Facts } from "../observe/facts.ts";
+import { unknownHost } from "../observe/host-facts.ts";
+import type { HazardContext } from "./hazards.ts";
+import type { Plan, Problem } from "./plan.ts";
 import { dirname } from "node:path";
-import type { Reachable } from "../../adapters/host/host.js";
-import { supervisorOf } from "../../adapters/host/places/supervisors.js";
-import { memberNamed, type MemberSpec } from "../../cluster-file/spec.js";
-import { reachableHost } from "../observe/observation.js";
+import type { Reachable } from "../../adapters/host/host.ts";
+import { supervisorOf } from "../../adapters/host/places/supervisors.ts";
+import { memberNamed, type MemberSpec } from "../../cluster-file/spec.ts";
+import { reachableHost } from "../observe/observation.ts";
 
 export function leavingAlone({ spec, observation }: HazardContext, facts: Facts, name: string): Facts {
   const seen = factsAbout(facts, { name });

@@ -1,9 +1,9 @@
 /** The unit that a member runs with, and those that a plan gives it. */
-import type { Reachable } from "../../adapters/host/host.js";
-import type { MemberSpec } from "../../cluster-file/spec.js";
-import { keptUnitPath } from "../observe/question.js";
-import { configIn } from "../observe/unit-command.js";
-import { kindOf, type Step } from "../steps/kinds.js";
+import type { Reachable } from "../../adapters/host/host.ts";
+import type { MemberSpec } from "../../cluster-file/spec.ts";
+import { keptUnitPath } from "../observe/question.ts";
+import { configIn } from "../observe/unit-command.ts";
+import { kindOf, type Step } from "../steps/kinds.ts";
 
 export const unitsWrittenBy = (steps: readonly Step[], { paths }: MemberSpec): string[] =>
   steps

@@ -1,15 +1,15 @@
 /** The members that do not run as the cluster file says, although their units and digests are right. */
-import type { Reachable } from "../../adapters/host/host.js";
-import { byHand, quorate } from "../../base/errors/advice.js";
-import type { MemberSpec, Spec } from "../../cluster-file/spec.js";
-import { adviceFor } from "../../platforms/of-cluster.js";
-import { startOf } from "../observe/member-start.js";
-import { reachableHost, type Observation } from "../observe/observation.js";
-import { differencesText, overrideReport } from "../observe/override-reports.js";
-import { overridesOf, strayArguments, type Overrides, type WantedUnit } from "../observe/overrides.js";
-import { configIn } from "../observe/unit-command.js";
-import { desiredOf, settledSpec } from "./desired.js";
-import type { Problem } from "./plan.js";
+import type { Reachable } from "../../adapters/host/host.ts";
+import { byHand, quorate } from "../../base/errors/advice.ts";
+import type { MemberSpec, Spec } from "../../cluster-file/spec.ts";
+import { adviceFor } from "../../platforms/of-cluster.ts";
+import { startOf } from "../observe/member-start.ts";
+import { reachableHost, type Observation } from "../observe/observation.ts";
+import { differencesText, overrideReport } from "../observe/override-reports.ts";
+import { overridesOf, strayArguments, type Overrides, type WantedUnit } from "../observe/overrides.ts";
+import { configIn } from "../observe/unit-command.ts";
+import { desiredOf, settledSpec } from "./desired.ts";
+import type { Problem } from "./plan.ts";
 
 interface Sight {
   readonly spec: Spec;

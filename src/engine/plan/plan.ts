@@ -1,9 +1,9 @@
 /** A plan is data: stages of steps from the observed to the desired state. Plain JSON, no functions, no secrets. */
-import type { ErrorCode } from "../../base/errors/errors.js";
-import type { Instructions } from "../../base/errors/remedy.js";
-import type { Facts } from "../observe/facts.js";
-import type { Step } from "../steps/kinds.js";
-import type { Goal } from "./goals/goals.js";
+import type { ErrorCode } from "../../base/errors/errors.ts";
+import type { Instructions } from "../../base/errors/remedy.ts";
+import type { Facts } from "../observe/facts.ts";
+import type { Step } from "../steps/kinds.ts";
+import type { Goal } from "./goals/goals.ts";
 
 export type { Goal };
 

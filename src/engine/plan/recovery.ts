@@ -1,11 +1,11 @@
 /** The phases of a recovery, as rules. */
-import { memberNamed, type MemberSpec, type Spec } from "../../cluster-file/spec.js";
-import type { Facts } from "../observe/facts.js";
-import { isFenced, progressOf, recoveryPath, type Phase, type RecoveryRecord } from "../observe/recovery-record.js";
-import type { NoteRecovery } from "../steps/note-recovery.js";
-import { stateOwnerOf } from "./desired.js";
-import type { PlanRequest, Rule } from "./request.js";
-import { behindFence } from "./restoration.js";
+import { memberNamed, type MemberSpec, type Spec } from "../../cluster-file/spec.ts";
+import type { Facts } from "../observe/facts.ts";
+import { isFenced, progressOf, recoveryPath, type Phase, type RecoveryRecord } from "../observe/recovery-record.ts";
+import type { NoteRecovery } from "../steps/note-recovery.ts";
+import { stateOwnerOf } from "./desired.ts";
+import type { PlanRequest, Rule } from "./request.ts";
+import { behindFence } from "./restoration.ts";
 
 export type RecoveryRule = (
   request: PlanRequest,

@@ -1,15 +1,15 @@
 /** The input of the rules. */
-import type { Connection } from "../../cluster-file/connection.js";
-import type { Diagnosis } from "../recovery/diagnosis.js";
-import type { Fault } from "../../cluster-file/drill.js";
-import type { Facts } from "../observe/facts.js";
-import type { TrustAnchors } from "../../adapters/pki/authority.js";
-import type { MemberSpec, Spec } from "../../cluster-file/spec.js";
-import type { Step } from "../steps/kinds.js";
-import type { Goal } from "./plan.js";
-import type { Restoration } from "./restoration.js";
-import type { Upkeep } from "./upkeep.js";
-import type { ClientScene } from "./clients/scene.js";
+import type { Connection } from "../../cluster-file/connection.ts";
+import type { Diagnosis } from "../recovery/diagnosis.ts";
+import type { Fault } from "../../cluster-file/drill.ts";
+import type { Facts } from "../observe/facts.ts";
+import type { TrustAnchors } from "../../adapters/pki/authority.ts";
+import type { MemberSpec, Spec } from "../../cluster-file/spec.ts";
+import type { Step } from "../steps/kinds.ts";
+import type { Goal } from "./plan.ts";
+import type { Restoration } from "./restoration.ts";
+import type { Upkeep } from "./upkeep.ts";
+import type { ClientScene } from "./clients/scene.ts";
 
 /** @typeParam C `Connection` for the rules that need no hosts */
 export interface PlanRequest<C extends Connection = Spec> {

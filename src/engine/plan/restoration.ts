@@ -1,19 +1,19 @@
 /** What a restore is to do: decided once, before it is planned. */
-import type { Reverting } from "../copies/reverting.js";
-import { fenced } from "../../cluster-file/fence.js";
-import type { MemberSpec, Spec } from "../../cluster-file/spec.js";
-import { invariant } from "../../base/errors/errors.js";
-import type { NewData, SalvagedFile } from "../../data/salvage/order.js";
-import type { UserDifference } from "../../data/salvage/user-differences.js";
-import type { Coordination } from "../../data/coordination/coordination.js";
-import type { DefinitionName } from "../../data/coordination/definitions.js";
-import type { Facts } from "../observe/facts.js";
-import type { RestoreFolder } from "../observe/restore-folders.js";
-import { lowestRevision, restoreRecordPath, type RestorePhase, type RestoreRecord } from "../observe/restore-record.js";
-import type { RecordFile } from "../steps/note-restore.js";
-import { desiredOf, stateOwnerOf, type Desired } from "./desired.js";
-import type { Problem } from "./plan.js";
-import type { PlanRequest, Rule } from "./request.js";
+import type { Reverting } from "../copies/reverting.ts";
+import { fenced } from "../../cluster-file/fence.ts";
+import type { MemberSpec, Spec } from "../../cluster-file/spec.ts";
+import { invariant } from "../../base/errors/errors.ts";
+import type { NewData, SalvagedFile } from "../../data/salvage/order.ts";
+import type { UserDifference } from "../../data/salvage/user-differences.ts";
+import type { Coordination } from "../../data/coordination/coordination.ts";
+import type { DefinitionName } from "../../data/coordination/definitions.ts";
+import type { Facts } from "../observe/facts.ts";
+import type { RestoreFolder } from "../observe/restore-folders.ts";
+import { lowestRevision, restoreRecordPath, type RestorePhase, type RestoreRecord } from "../observe/restore-record.ts";
+import type { RecordFile } from "../steps/note-restore.ts";
+import { desiredOf, stateOwnerOf, type Desired } from "./desired.ts";
+import type { Problem } from "./plan.ts";
+import type { PlanRequest, Rule } from "./request.ts";
 
 export interface Restoration {
   readonly record: RestoreRecord;

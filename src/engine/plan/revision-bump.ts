@@ -1,5 +1,5 @@
 /** The revision at which a restored cluster continues: above any that a client can have seen. */
-import { highest } from "../observe/observation.js";
+import { highest } from "../observe/observation.ts";
 
 /** A revision that the cluster had, and when, in milliseconds since the epoch. */
 export interface KnownRevision {

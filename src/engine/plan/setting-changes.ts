@@ -1,13 +1,13 @@
 /** The settings that a plan changes: what each member runs with, against the last unit that the plan gives it. Pure. */
-import type { Reachable } from "../../adapters/host/host.js";
-import type { MemberSpec } from "../../cluster-file/spec.js";
-import { canonicalValue, flagsOfEtcd } from "../observe/drift.js";
-import { reachableHost } from "../observe/observation.js";
-import { changedSettings, overridesOf, settingsInText, shownValue, strayArguments } from "../observe/overrides.js";
-import { configIn } from "../observe/unit-command.js";
-import type { HazardContext } from "./hazards.js";
-import { presentUnit, unitsWrittenBy } from "./member-units.js";
-import type { Plan, SettingChange } from "./plan.js";
+import type { Reachable } from "../../adapters/host/host.ts";
+import type { MemberSpec } from "../../cluster-file/spec.ts";
+import { canonicalValue, flagsOfEtcd } from "../observe/drift.ts";
+import { reachableHost } from "../observe/observation.ts";
+import { changedSettings, overridesOf, settingsInText, shownValue, strayArguments } from "../observe/overrides.ts";
+import { configIn } from "../observe/unit-command.ts";
+import type { HazardContext } from "./hazards.ts";
+import { presentUnit, unitsWrittenBy } from "./member-units.ts";
+import type { Plan, SettingChange } from "./plan.ts";
 
 type OwnChange = Omit<SettingChange, "members">;
 

@@ -4,7 +4,7 @@
  * settings, addresses and trusted CAs. Bootstrap settings lie in `bootstrap.env`, so a change of members changes no
  * unit. That file is removed once the member serves, and systemd starts no member that has neither it nor data.
  */
-import { digestOf } from "../../base/files/digest.js";
+import { digestOf } from "../../base/files/digest.ts";
 
 /** What the cluster file asks of a process. The text of its unit or run script is no part of it. */
 export interface ProcessSettings {

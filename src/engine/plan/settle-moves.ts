@@ -2,13 +2,13 @@
  * An interrupted move holds its member's unit, and only `up` ends that. The member may have the only sound data by
  * then, so the lost data of the others must not keep `up` from it: a recovery waits for the move to be settled.
  */
-import { simulate } from "./converge.js";
-import type { HazardContext } from "./hazards.js";
-import { hazardsOfSteps } from "./hazards/of-steps.js";
-import { refused, type Plan, type Problem } from "./plan.js";
-import type { Rule } from "./request.js";
-import { moveStoppedData } from "./rules/move-data.js";
-import { inPhase } from "./trust-phase.js";
+import { simulate } from "./converge.ts";
+import type { HazardContext } from "./hazards.ts";
+import { hazardsOfSteps } from "./hazards/of-steps.ts";
+import { refused, type Plan, type Problem } from "./plan.ts";
+import type { Rule } from "./request.ts";
+import { moveStoppedData } from "./rules/move-data.ts";
+import { inPhase } from "./trust-phase.ts";
 
 const faultsOfData: ReadonlySet<Problem["code"]> = new Set(["E_DATA_LOST", "E_DATA_ELSEWHERE", "E_DATA_FOREIGN"]);
 

@@ -1,13 +1,13 @@
 /** Voters that give their status and apply no proposal: which goals look for them, and what a plan says of them. */
-import type { Cluster } from "../../adapters/etcd/cluster.js";
-import { again, byHand, quorate } from "../../base/errors/advice.js";
-import type { Connection } from "../../cluster-file/connection.js";
-import { adviceFor } from "../../platforms/of-cluster.js";
-import { servingIn, type Observation } from "../observe/observation.js";
-import { withStalled } from "../observe/proposals.js";
-import { observedQuorum } from "../observe/quorum.js";
-import { goals, type Goal } from "./goals/goals.js";
-import { isEmpty, refused, type Plan, type Problem } from "./plan.js";
+import type { Cluster } from "../../adapters/etcd/cluster.ts";
+import { again, byHand, quorate } from "../../base/errors/advice.ts";
+import type { Connection } from "../../cluster-file/connection.ts";
+import { adviceFor } from "../../platforms/of-cluster.ts";
+import { servingIn, type Observation } from "../observe/observation.ts";
+import { withStalled } from "../observe/proposals.ts";
+import { observedQuorum } from "../observe/quorum.ts";
+import { goals, type Goal } from "./goals/goals.ts";
+import { isEmpty, refused, type Plan, type Problem } from "./plan.ts";
 
 /** The observation with `stalled`, if the plans of this goal rest on that. */
 export async function withProvenVoters<O extends Observation>(

@@ -4,12 +4,12 @@
  * configurePeerListeners). So every member first gets certificates and serves clients with http and https. Then, one
  * member at a time, the peer URL in the member list changes to https, and the member is restarted with it.
  */
-import type { Facts } from "../observe/facts.js";
-import type { MemberSpec } from "../../cluster-file/spec.js";
-import { servesBothWays } from "./desired.js";
-import { isFit } from "./rules/reliable-members.js";
-import { isBehind } from "./rules/roll.js";
-import type { PlanRequest } from "./request.js";
+import type { Facts } from "../observe/facts.ts";
+import type { MemberSpec } from "../../cluster-file/spec.ts";
+import { servesBothWays } from "./desired.ts";
+import { isFit } from "./rules/reliable-members.ts";
+import { isBehind } from "./rules/roll.ts";
+import type { PlanRequest } from "./request.ts";
 
 /** The request with every member's next desired state. Plaintext for clients ends only with `--close-plaintext`. */
 export function onTheWayToTls(request: PlanRequest, now: Facts): PlanRequest {

@@ -3,12 +3,12 @@
  * get new certificates, then the old CA is dropped. The phase follows from the facts alone, so that the next run can
  * continue after one that was killed.
  */
-import type { Facts, MemberFacts } from "../observe/facts.js";
-import { includesAll, joinCas, loadedCas, casIn } from "../observe/trusted-cas.js";
-import type { TrustPhase } from "../../cluster-file/spec.js";
-import { onTheWayToTls } from "./tls-switch.js";
-import type { PlanRequest } from "./request.js";
-import { awaitedCertificates, awaitedClients } from "./clients/awaited-clients.js";
+import type { Facts, MemberFacts } from "../observe/facts.ts";
+import { includesAll, joinCas, loadedCas, casIn } from "../observe/trusted-cas.ts";
+import type { TrustPhase } from "../../cluster-file/spec.ts";
+import { onTheWayToTls } from "./tls-switch.ts";
+import type { PlanRequest } from "./request.ts";
+import { awaitedCertificates, awaitedClients } from "./clients/awaited-clients.ts";
 
 /**
  * spread: all members are restarted until they trust the new CA too. wait: some clients still have to get new

@@ -1,11 +1,11 @@
 /** A plan that leaves a member without the present CRL has not shut the revoked clients out of that member. */
-import { byHand, joined, namesText, quorate, withBlank } from "../../base/errors/advice.js";
-import type { MemberSpec, Spec } from "../../cluster-file/spec.js";
-import { adviceFor } from "../../platforms/of-cluster.js";
-import { settingOf } from "../observe/member-start.js";
-import { reachableHost, type Observation } from "../observe/observation.js";
-import { startsProcess } from "../steps/kinds.js";
-import type { Plan, Problem } from "./plan.js";
+import { byHand, joined, namesText, quorate, withBlank } from "../../base/errors/advice.ts";
+import type { MemberSpec, Spec } from "../../cluster-file/spec.ts";
+import { adviceFor } from "../../platforms/of-cluster.ts";
+import { settingOf } from "../observe/member-start.ts";
+import { reachableHost, type Observation } from "../observe/observation.ts";
+import { startsProcess } from "../steps/kinds.ts";
+import type { Plan, Problem } from "./plan.ts";
 
 export function unenforcedCrl(spec: Spec, observation: Observation, { stages, after }: Plan): Problem[] {
   const steps = stages.flatMap((stage) => stage.steps);

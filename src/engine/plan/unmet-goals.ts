@@ -1,22 +1,22 @@
 /** What a finished plan does not reach of the state in the cluster file, with the reasons. */
-import { again, byHand, joined, namesText, onlyIf, quorate, repeating, withBlank } from "../../base/errors/advice.js";
-import type { Instructions, Remedy } from "../../base/errors/remedy.js";
-import { generally } from "../../base/errors/instructions.js";
-import { adviceFor } from "../../platforms/of-cluster.js";
-import { factsAbout, type Facts, type MemberFacts } from "../observe/facts.js";
-import { canAgree, formatQuorum, isLive, isVoter, quorum, reliableQuorum } from "../observe/quorum.js";
-import type { MemberSpec } from "../../cluster-file/spec.js";
-import { floorOf, isComplete, unsettledMember } from "./goal-version.js";
-import { awayMembers } from "./hazards/membership.js";
-import { type Problem, refuse } from "./plan.js";
-import { isGivenUp, mayBeRemoved } from "./rules/remove-members.js";
-import { isBehind } from "./rules/roll.js";
-import type { PlanRequest } from "./request.js";
-import { casIn } from "../observe/trusted-cas.js";
-import { servedBothWays } from "./tls-switch.js";
-import { phaseOf } from "./trust-phase.js";
-import { wouldLockOut, unnamed } from "./rules/auth.js";
-import { awaitedCertificates } from "./clients/awaited-clients.js";
+import { again, byHand, joined, namesText, onlyIf, quorate, repeating, withBlank } from "../../base/errors/advice.ts";
+import type { Instructions, Remedy } from "../../base/errors/remedy.ts";
+import { generally } from "../../base/errors/instructions.ts";
+import { adviceFor } from "../../platforms/of-cluster.ts";
+import { factsAbout, type Facts, type MemberFacts } from "../observe/facts.ts";
+import { canAgree, formatQuorum, isLive, isVoter, quorum, reliableQuorum } from "../observe/quorum.ts";
+import type { MemberSpec } from "../../cluster-file/spec.ts";
+import { floorOf, isComplete, unsettledMember } from "./goal-version.ts";
+import { awayMembers } from "./hazards/membership.ts";
+import { type Problem, refuse } from "./plan.ts";
+import { isGivenUp, mayBeRemoved } from "./rules/remove-members.ts";
+import { isBehind } from "./rules/roll.ts";
+import type { PlanRequest } from "./request.ts";
+import { casIn } from "../observe/trusted-cas.ts";
+import { servedBothWays } from "./tls-switch.ts";
+import { phaseOf } from "./trust-phase.ts";
+import { wouldLockOut, unnamed } from "./rules/auth.ts";
+import { awaitedCertificates } from "./clients/awaited-clients.ts";
 
 /** @param begun the plan has stages: the run ends as a partial success instead of being refused */
 export function unmetGoals(request: PlanRequest, after: Facts, begun: boolean, before: Facts): Problem[] {

@@ -1,9 +1,9 @@
-import type { ByHand } from "../../base/errors/remedy.js";
-import type { DefragThreshold } from "../observe/database.js";
-import { withMember, type Facts } from "../observe/facts.js";
-import type { KeySummary } from "../steps/write-keys.js";
-import type { Removal } from "./gone-members.js";
-import type { DisksByMember } from "../observe/member-disk.js";
+import type { ByHand } from "../../base/errors/remedy.ts";
+import type { DefragThreshold } from "../observe/database.ts";
+import { withMember, type Facts } from "../observe/facts.ts";
+import type { KeySummary } from "../steps/write-keys.ts";
+import type { Removal } from "./gone-members.ts";
+import type { DisksByMember } from "../observe/member-disk.ts";
 
 /** Input for maintaining the database besides the facts: the operator's options, and results of the database survey. */
 export interface Upkeep {

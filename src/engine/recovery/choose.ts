@@ -1,17 +1,17 @@
 /** What follows from the choice of a survivor: the loss, and the record with which the recovery begins. */
-import { snapshotName } from "../../adapters/etcd/wal/raft-snapshot.js";
-import { highestRevision } from "../copies/continuation.js";
-import { judgeCopies, losesWrites } from "../copies/judge-copies.js";
-import { endOf, membersOf } from "../copies/rank.js";
-import { highest } from "../observe/observation.js";
-import { removedBy, type RecoveryRecord } from "../observe/recovery-record.js";
-import { positionAfter, positionAt, type DataPosition } from "./index-jump.js";
-import { compareVersions } from "../../base/versions/versions.js";
-import { skippedTerms } from "../../data/lineage/compare.js";
-import type { Choice, Diagnosis } from "./diagnosis.js";
-import { versionOf, type Situation } from "./situation.js";
-import type { Salvageable, Survivor } from "./survivor.js";
-import type { Voter } from "./voters.js";
+import { snapshotName } from "../../adapters/etcd/wal/raft-snapshot.ts";
+import { highestRevision } from "../copies/continuation.ts";
+import { judgeCopies, losesWrites } from "../copies/judge-copies.ts";
+import { endOf, membersOf } from "../copies/rank.ts";
+import { highest } from "../observe/observation.ts";
+import { removedBy, type RecoveryRecord } from "../observe/recovery-record.ts";
+import { positionAfter, positionAt, type DataPosition } from "./index-jump.ts";
+import { compareVersions } from "../../base/versions/versions.ts";
+import { skippedTerms } from "../../data/lineage/compare.ts";
+import type { Choice, Diagnosis } from "./diagnosis.ts";
+import { versionOf, type Situation } from "./situation.ts";
+import type { Salvageable, Survivor } from "./survivor.ts";
+import type { Voter } from "./voters.ts";
 
 export function choose(
   situation: Situation,

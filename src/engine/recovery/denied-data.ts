@@ -1,10 +1,10 @@
 /** The case of members in containers whose data belongs to another user, as after a copy by root. */
-import { namesText } from "../../base/errors/advice.js";
-import { siteOfCluster } from "../../platforms/of-cluster.js";
-import { userIdOf } from "../../platforms/plain/owner.js";
-import { reachableHost } from "../observe/observation.js";
-import type { Diagnosis } from "./diagnosis.js";
-import type { Situation } from "./situation.js";
+import { namesText } from "../../base/errors/advice.ts";
+import { siteOfCluster } from "../../platforms/of-cluster.ts";
+import { userIdOf } from "../../platforms/plain/owner.ts";
+import { reachableHost } from "../observe/observation.ts";
+import type { Diagnosis } from "./diagnosis.ts";
+import type { Situation } from "./situation.ts";
 
 /** It comes before all other cases, since such data cannot be surveyed. */
 export function deniedData(situation: Situation): Diagnosis | undefined {

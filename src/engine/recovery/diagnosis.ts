@@ -1,20 +1,20 @@
 /** Which case of trouble a cluster is in, and what planning needs to know about it. */
-import type { LogPlace } from "../../adapters/etcd/wal/raft-log.js";
-import type { ErrorCode } from "../../base/errors/errors.js";
-import type { Instructions } from "../../base/errors/remedy.js";
-import type { Coordination } from "../../data/coordination/coordination.js";
-import type { Mending } from "../../data/salvage/mending.js";
-import type { SalvageOrder } from "../../data/salvage/order.js";
-import type { EnabledAuth } from "../../data/salvage/order.js";
-import type { UserDifference } from "../../data/salvage/user-differences.js";
-import type { Continuation } from "../copies/continuation.js";
-import { losesWrites } from "../copies/judge-copies.js";
-import type { SetAside } from "../copies/set-aside.js";
-import type { RecoveryRecord } from "../observe/recovery-record.js";
-import type { RestoreFolder } from "../observe/restore-folders.js";
-import type { Wreck } from "../triage/wreck.js";
-import { configOf, versionOf, type Situation } from "./situation.js";
-import type { Survivor } from "./survivor.js";
+import type { LogPlace } from "../../adapters/etcd/wal/raft-log.ts";
+import type { ErrorCode } from "../../base/errors/errors.ts";
+import type { Instructions } from "../../base/errors/remedy.ts";
+import type { Coordination } from "../../data/coordination/coordination.ts";
+import type { Mending } from "../../data/salvage/mending.ts";
+import type { SalvageOrder } from "../../data/salvage/order.ts";
+import type { EnabledAuth } from "../../data/salvage/order.ts";
+import type { UserDifference } from "../../data/salvage/user-differences.ts";
+import type { Continuation } from "../copies/continuation.ts";
+import { losesWrites } from "../copies/judge-copies.ts";
+import type { SetAside } from "../copies/set-aside.ts";
+import type { RecoveryRecord } from "../observe/recovery-record.ts";
+import type { RestoreFolder } from "../observe/restore-folders.ts";
+import type { Wreck } from "../triage/wreck.ts";
+import { configOf, versionOf, type Situation } from "./situation.ts";
+import type { Survivor } from "./survivor.ts";
 
 export interface Diagnosed {
   readonly diagnosis: Diagnosis;

@@ -1,17 +1,17 @@
 /** What the reading of a member's files for a recovery finds, as evidence for the judges. Changes nothing. */
-import { withBoltFile, type BoltFile } from "../../adapters/etcd/database/bolt-file.js";
-import { fieldsOf, numberAt } from "../../adapters/etcd/wal/fields.js";
-import { storedMember } from "../../adapters/etcd/wal/member-changes.js";
-import type { RaftLog } from "../../adapters/etcd/wal/raft-log.js";
-import { snapshotName, type RaftSnapshot } from "../../adapters/etcd/wal/raft-snapshot.js";
-import { hasStoredContent, v2ContentOf } from "../../adapters/etcd/wal/v2-content.js";
-import { parseV2Store } from "../../adapters/etcd/wal/v2-store.js";
-import type { StoredFiles } from "../../data/salvage/member-files.js";
-import { beginsWithCluster, hasEveryWrite, mayHaveWrites } from "../copies/copy.js";
-import type { DamageEvidence, DatabaseEvidence, FilesEvidence } from "../diagnosis/evidence/data-evidence.js";
-import { raftMembers } from "./raft-members.js";
-import { readFiles } from "./read-files.js";
-import type { Survivor } from "./survivor.js";
+import { withBoltFile, type BoltFile } from "../../adapters/etcd/database/bolt-file.ts";
+import { fieldsOf, numberAt } from "../../adapters/etcd/wal/fields.ts";
+import { storedMember } from "../../adapters/etcd/wal/member-changes.ts";
+import type { RaftLog } from "../../adapters/etcd/wal/raft-log.ts";
+import { snapshotName, type RaftSnapshot } from "../../adapters/etcd/wal/raft-snapshot.ts";
+import { hasStoredContent, v2ContentOf } from "../../adapters/etcd/wal/v2-content.ts";
+import { parseV2Store } from "../../adapters/etcd/wal/v2-store.ts";
+import type { StoredFiles } from "../../data/salvage/member-files.ts";
+import { beginsWithCluster, hasEveryWrite, mayHaveWrites } from "../copies/copy.ts";
+import type { DamageEvidence, DatabaseEvidence, FilesEvidence } from "../diagnosis/evidence/data-evidence.ts";
+import { raftMembers } from "./raft-members.ts";
+import { readFiles } from "./read-files.ts";
+import type { Survivor } from "./survivor.ts";
 
 export interface FilesReading {
   readonly files: StoredFiles;

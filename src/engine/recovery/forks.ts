@@ -1,14 +1,14 @@
 /** Lets the operator choose one side of a fork. */
-import { byHand, joined, quorate, withBlank } from "../../base/errors/advice.js";
-import type { Remedy } from "../../base/errors/remedy.js";
-import { adviceFor } from "../../platforms/of-cluster.js";
-import type { Damage } from "../copies/copy.js";
-import { keptIn, type Fork, type Side } from "../copies/forks.js";
-import { appliedOf } from "../copies/rank.js";
-import { setAsideOf } from "../copies/set-aside.js";
-import { identityOnDisk } from "../observe/data-owner.js";
-import { unclear, type Diagnosis } from "./diagnosis.js";
-import { stopAll, type Situation } from "./situation.js";
+import { byHand, joined, quorate, withBlank } from "../../base/errors/advice.ts";
+import type { Remedy } from "../../base/errors/remedy.ts";
+import { adviceFor } from "../../platforms/of-cluster.ts";
+import type { Damage } from "../copies/copy.ts";
+import { keptIn, type Fork, type Side } from "../copies/forks.ts";
+import { appliedOf } from "../copies/rank.ts";
+import { setAsideOf } from "../copies/set-aside.ts";
+import { identityOnDisk } from "../observe/data-owner.ts";
+import { unclear, type Diagnosis } from "./diagnosis.ts";
+import { stopAll, type Situation } from "./situation.ts";
 
 const namesOf = (side: Side): string[] => side.map(({ name }) => name);
 

@@ -1,9 +1,9 @@
 /** The write-ahead log on a member's host. */
 import { join } from "node:path";
-import type { LogPlace, RaftLog } from "../../adapters/etcd/wal/raft-log.js";
-import { logEndBy, readLog, segmentsAmong } from "../../adapters/etcd/wal/read-log.js";
-import type { Host } from "../../adapters/host/host.js";
-import { filesIn, streamFile } from "../../adapters/host/stream-file.js";
+import type { LogPlace, RaftLog } from "../../adapters/etcd/wal/raft-log.ts";
+import { logEndBy, readLog, segmentsAmong } from "../../adapters/etcd/wal/read-log.ts";
+import type { Host } from "../../adapters/host/host.ts";
+import { filesIn, streamFile } from "../../adapters/host/stream-file.ts";
 
 /** Reads as little as shows the last entry. @throws QuorateError E_HOST_* */
 export async function logEndOn(host: Host, folder: string): Promise<Omit<RaftLog, "trail">> {

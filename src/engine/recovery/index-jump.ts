@@ -2,7 +2,7 @@
  * The Raft index at which restored or recovered data continues. A simple token names the index of its login, and etcd
  * waits for that index before it looks the token up. Below it, a client gets no refusal, and so never logs in again.
  */
-import { highest } from "../observe/observation.js";
+import { highest } from "../observe/observation.ts";
 
 export interface DataPosition {
   readonly revision: bigint;

@@ -1,12 +1,12 @@
 /** Reads the WALs of running members, which show whether they have the history of a copy that is to be replaced. */
-import { QuorateError } from "../../base/errors/errors.js";
-import { everyone } from "../../cluster-file/spec.js";
-import { MemberFiles } from "../../data/salvage/member-files.js";
-import type { World } from "../../world/world.js";
-import { hasSegment } from "../copies/copy.js";
-import { walOf } from "../copies/history.js";
-import type { Situation } from "./situation.js";
-import type { OpenSurvivor } from "./survivor.js";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { everyone } from "../../cluster-file/spec.ts";
+import { MemberFiles } from "../../data/salvage/member-files.ts";
+import type { World } from "../../world/world.ts";
+import { hasSegment } from "../copies/copy.ts";
+import { walOf } from "../copies/history.ts";
+import type { Situation } from "./situation.ts";
+import type { OpenSurvivor } from "./survivor.ts";
 
 /**
  * A WAL that cannot be read stays unknown.

@@ -1,7 +1,7 @@
 /** The writes that a rebuild, a recovery or a restore may give up, as a phrase. */
-import { count } from "../../base/errors/count.js";
-import { describeLoss, type Reverting } from "../copies/reverting.js";
-import type { Diagnosis } from "./diagnosis.js";
+import { count } from "../../base/errors/count.ts";
+import { describeLoss, type Reverting } from "../copies/reverting.ts";
+import type { Diagnosis } from "./diagnosis.ts";
 
 export const mayBeInSetAside = "any writes that are only in the data that is moved aside";
 

@@ -1,12 +1,12 @@
 /** Members that each serve the data of a start without settings have lost nothing, and have no cluster to recover. */
-import { byHand, quorate } from "../../base/errors/advice.js";
-import { adviceFor } from "../../platforms/of-cluster.js";
-import { predatesSettings } from "../members/predates-settings.js";
-import { isFounder } from "../observe/founded-anew.js";
-import { settingOf } from "../observe/member-start.js";
-import { reachableHost } from "../observe/observation.js";
-import { unclear, type Diagnosis } from "./diagnosis.js";
-import type { Situation } from "./situation.js";
+import { byHand, quorate } from "../../base/errors/advice.ts";
+import { adviceFor } from "../../platforms/of-cluster.ts";
+import { predatesSettings } from "../members/predates-settings.ts";
+import { isFounder } from "../observe/founded-anew.ts";
+import { settingOf } from "../observe/member-start.ts";
+import { reachableHost } from "../observe/observation.ts";
+import { unclear, type Diagnosis } from "./diagnosis.ts";
+import type { Situation } from "./situation.ts";
 
 export function neverFormed({ spec, observation }: Situation): Diagnosis | undefined {
   const areAllAlone = spec.members.every((member) => {

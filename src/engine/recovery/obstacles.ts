@@ -1,19 +1,19 @@
 /** What has to be resolved before any case can be diagnosed. */
-import { everyone, memberNamed } from "../../cluster-file/spec.js";
-import { adviceWord, byHand, quorate, withBlank } from "../../base/errors/advice.js";
-import { adviceFor } from "../../platforms/of-cluster.js";
+import { everyone, memberNamed } from "../../cluster-file/spec.ts";
+import { adviceWord, byHand, quorate, withBlank } from "../../base/errors/advice.ts";
+import { adviceFor } from "../../platforms/of-cluster.ts";
 import {
   hasIdsOfSettings,
   isFounder,
   mayBeFoundedAnew,
   replacedData,
   replacedDataStep,
-} from "../observe/founded-anew.js";
-import { missingDisk } from "../observe/marked-disks.js";
-import { lacksStartableData, notMovedYet } from "../observe/not-moved-yet.js";
-import { reachableHost } from "../observe/observation.js";
-import type { Objection } from "./diagnosis.js";
-import type { Situation } from "./situation.js";
+} from "../observe/founded-anew.ts";
+import { missingDisk } from "../observe/marked-disks.ts";
+import { lacksStartableData, notMovedYet } from "../observe/not-moved-yet.ts";
+import { reachableHost } from "../observe/observation.ts";
+import type { Objection } from "./diagnosis.ts";
+import type { Situation } from "./situation.ts";
 
 export function obstacles(situation: Situation): Objection[] {
   const { spec, facts, observation } = situation;

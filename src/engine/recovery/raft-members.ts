@@ -3,11 +3,11 @@
  * `members` is only a last resort. Before 3.5.20 it keeps a promoted learner as a learner, and after a restore with
  * etcd 3.4 it keeps the members of the earlier cluster.
  */
-import type { ListedMember } from "../../adapters/etcd/cluster.js";
-import { afterChanges } from "../../adapters/etcd/wal/member-changes.js";
-import type { RaftLog } from "../../adapters/etcd/wal/raft-log.js";
-import type { RaftSnapshot } from "../../adapters/etcd/wal/raft-snapshot.js";
-import { membershipIn, parseV2Store } from "../../adapters/etcd/wal/v2-store.js";
+import type { ListedMember } from "../../adapters/etcd/cluster.ts";
+import { afterChanges } from "../../adapters/etcd/wal/member-changes.ts";
+import type { RaftLog } from "../../adapters/etcd/wal/raft-log.ts";
+import type { RaftSnapshot } from "../../adapters/etcd/wal/raft-snapshot.ts";
+import { membershipIn, parseV2Store } from "../../adapters/etcd/wal/v2-store.ts";
 
 /** @param stored the bucket `members` @returns the members after the entry `upTo`, or after the snapshot if that is later */
 export function raftMembers(

@@ -1,19 +1,19 @@
 /** Reads a member's files as etcd does at its start, and finds what keeps it from starting on them. */
-import type { RaftLog } from "../../adapters/etcd/wal/raft-log.js";
+import type { RaftLog } from "../../adapters/etcd/wal/raft-log.ts";
 import {
   highestNamedIndex,
   pendingDatabaseName,
   snapshotName,
   snapshotsAmong,
   type RaftSnapshot,
-} from "../../adapters/etcd/wal/raft-snapshot.js";
-import { compareVersions } from "../../base/versions/versions.js";
-import type { StoredFiles } from "../../data/salvage/member-files.js";
-import { mendDatabase } from "../../data/salvage/mend-database.js";
-import { beginsWithRestore, type Damage } from "../copies/copy.js";
-import { raftMembers } from "./raft-members.js";
-import { storeIn, type StoreOnDisk } from "./read-store.js";
-import type { OpenStore, OpenSurvivor } from "./survivor.js";
+} from "../../adapters/etcd/wal/raft-snapshot.ts";
+import { compareVersions } from "../../base/versions/versions.ts";
+import type { StoredFiles } from "../../data/salvage/member-files.ts";
+import { mendDatabase } from "../../data/salvage/mend-database.ts";
+import { beginsWithRestore, type Damage } from "../copies/copy.ts";
+import { raftMembers } from "./raft-members.ts";
+import { storeIn, type StoreOnDisk } from "./read-store.ts";
+import type { OpenStore, OpenSurvivor } from "./survivor.ts";
 
 export interface Reading {
   readonly files: StoredFiles;

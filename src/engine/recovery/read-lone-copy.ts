@@ -3,18 +3,18 @@
  * begins a new one. So the older segments, which can be as large as the database, are read only where they decide
  * something.
  */
-import { snapshotName, snapshotsAmong } from "../../adapters/etcd/wal/raft-snapshot.js";
-import { signsOfV2Writes } from "../../adapters/etcd/wal/requests.js";
-import { compareVersions } from "../../base/versions/versions.js";
-import { everyone, type Spec } from "../../cluster-file/spec.js";
-import type { MemberFiles } from "../../data/salvage/member-files.js";
-import { reachableHost } from "../observe/observation.js";
-import { readFiles, type FilesRead, type Reading } from "./read-files.js";
-import type { Situation } from "./situation.js";
-import { storeInOutline } from "./read-store.js";
-import type { OpenStore, Survivor } from "./survivor.js";
-import type { ListedMember } from "../../adapters/etcd/cluster.js";
-import { beginsWithCluster } from "../copies/copy.js";
+import { snapshotName, snapshotsAmong } from "../../adapters/etcd/wal/raft-snapshot.ts";
+import { signsOfV2Writes } from "../../adapters/etcd/wal/requests.ts";
+import { compareVersions } from "../../base/versions/versions.ts";
+import { everyone, type Spec } from "../../cluster-file/spec.ts";
+import type { MemberFiles } from "../../data/salvage/member-files.ts";
+import { reachableHost } from "../observe/observation.ts";
+import { readFiles, type FilesRead, type Reading } from "./read-files.ts";
+import type { Situation } from "./situation.ts";
+import { storeInOutline } from "./read-store.ts";
+import type { OpenStore, Survivor } from "./survivor.ts";
+import type { ListedMember } from "../../adapters/etcd/cluster.ts";
+import { beginsWithCluster } from "../copies/copy.ts";
 
 /** Every other member has an empty directory, or is out of reach and does not answer. */
 export function isLoneCopy({ spec, facts, observation, options }: Situation, name: string): boolean {

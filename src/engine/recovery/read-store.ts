@@ -1,20 +1,20 @@
 /** Reads the state of a member's database: from its API, or from its file. */
 import { statSync } from "node:fs";
-import { ifEtcdFails, type KvHash, type Member } from "../../adapters/etcd/cluster.js";
-import { withBoltFile, type BoltFile } from "../../adapters/etcd/database/bolt-file.js";
-import { DamagedDatabase } from "../../adapters/etcd/database/bolt-meta.js";
-import { hashKvOf } from "../../adapters/etcd/database/hash-kv.js";
-import { viewOf } from "../../adapters/etcd/database/byte-view.js";
-import { scanChanges } from "../../adapters/etcd/database/scan-changes.js";
-import { changesIn, storeState } from "../../adapters/etcd/database/mvcc.js";
-import { checkDatabase } from "../../adapters/etcd/database/scan-changes.js";
-import { storedMember } from "../../adapters/etcd/wal/member-changes.js";
-import { kubeSystemIn, kubeSystemKey } from "../../data/lineage/collect.js";
-import type { DataIdentity } from "../../data/lineage/identity.js";
-import type { Damage, Store, StoredWrite } from "../copies/copy.js";
-import { hashDeadline } from "../observe/hashes.js";
-import type { ServingEndpoint } from "../observe/observation.js";
-import type { OpenStore } from "./survivor.js";
+import { ifEtcdFails, type KvHash, type Member } from "../../adapters/etcd/cluster.ts";
+import { withBoltFile, type BoltFile } from "../../adapters/etcd/database/bolt-file.ts";
+import { DamagedDatabase } from "../../adapters/etcd/database/bolt-meta.ts";
+import { hashKvOf } from "../../adapters/etcd/database/hash-kv.ts";
+import { viewOf } from "../../adapters/etcd/database/byte-view.ts";
+import { scanChanges } from "../../adapters/etcd/database/scan-changes.ts";
+import { changesIn, storeState } from "../../adapters/etcd/database/mvcc.ts";
+import { checkDatabase } from "../../adapters/etcd/database/scan-changes.ts";
+import { storedMember } from "../../adapters/etcd/wal/member-changes.ts";
+import { kubeSystemIn, kubeSystemKey } from "../../data/lineage/collect.ts";
+import type { DataIdentity } from "../../data/lineage/identity.ts";
+import type { Damage, Store, StoredWrite } from "../copies/copy.ts";
+import { hashDeadline } from "../observe/hashes.ts";
+import type { ServingEndpoint } from "../observe/observation.ts";
+import type { OpenStore } from "./survivor.ts";
 
 /** Bytes. A larger database is hashed only for a comparison, since clients are waiting. */
 const hashedAtOnce = 64 << 20;

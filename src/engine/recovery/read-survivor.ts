@@ -1,22 +1,22 @@
 /** Surveys one member, and finds damage in its data. Changes nothing. */
-import type { RaftLog } from "../../adapters/etcd/wal/raft-log.js";
-import type { MemberSpec } from "../../cluster-file/spec.js";
-import { wasFound } from "../../cluster-file/target.js";
-import { mayHaveWrites, type Damage } from "../copies/copy.js";
-import { membersOf } from "../copies/rank.js";
-import { identityOnDisk, otherOwner } from "../observe/data-owner.js";
-import { beganEmpty, hasIdsOfSettings, isFounder, mayBeFoundedAnew } from "../observe/founded-anew.js";
-import { reachableHost, servingIn, servingUrl } from "../observe/observation.js";
-import { removedBy } from "../observe/recovery-record.js";
-import type { DataIdentity } from "../../data/lineage/identity.js";
-import { MemberFiles } from "../../data/salvage/member-files.js";
-import type { World } from "../../world/world.js";
-import { readFiles } from "./read-files.js";
-import { storeByApi } from "./read-store.js";
-import { isRunning, versionOf, type Situation } from "./situation.js";
-import type { OpenStore, OpenSurvivor } from "./survivor.js";
-import { isLoneCopy, readLoneCopy } from "./read-lone-copy.js";
-import { workplaceOf } from "./workplace.js";
+import type { RaftLog } from "../../adapters/etcd/wal/raft-log.ts";
+import type { MemberSpec } from "../../cluster-file/spec.ts";
+import { wasFound } from "../../cluster-file/target.ts";
+import { mayHaveWrites, type Damage } from "../copies/copy.ts";
+import { membersOf } from "../copies/rank.ts";
+import { identityOnDisk, otherOwner } from "../observe/data-owner.ts";
+import { beganEmpty, hasIdsOfSettings, isFounder, mayBeFoundedAnew } from "../observe/founded-anew.ts";
+import { reachableHost, servingIn, servingUrl } from "../observe/observation.ts";
+import { removedBy } from "../observe/recovery-record.ts";
+import type { DataIdentity } from "../../data/lineage/identity.ts";
+import { MemberFiles } from "../../data/salvage/member-files.ts";
+import type { World } from "../../world/world.ts";
+import { readFiles } from "./read-files.ts";
+import { storeByApi } from "./read-store.ts";
+import { isRunning, versionOf, type Situation } from "./situation.ts";
+import type { OpenStore, OpenSurvivor } from "./survivor.ts";
+import { isLoneCopy, readLoneCopy } from "./read-lone-copy.ts";
+import { workplaceOf } from "./workplace.ts";
 
 /** @param copy where on this machine its database may be put @throws QuorateError E_HOST_*, E_SNAPSHOT */
 export async function readSurvivor(

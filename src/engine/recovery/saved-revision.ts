@@ -1,10 +1,10 @@
 /** The vaults may know of revisions that no survivor has. */
-import { readChain } from "../../data/archive/chain.js";
-import { readCatalogue } from "../../data/backup/catalogue.js";
-import { asFailure } from "../../data/backup/failure.js";
-import { highest } from "../observe/observation.js";
-import { within } from "../../base/time/within.js";
-import type { World } from "../../world/world.js";
+import { readChain } from "../../data/archive/chain.ts";
+import { readCatalogue } from "../../data/backup/catalogue.ts";
+import { asFailure } from "../../data/backup/failure.ts";
+import { highest } from "../observe/observation.ts";
+import { within } from "../../base/time/within.ts";
+import type { World } from "../../world/world.ts";
 
 /** A vault that hangs must not hold back a recovery for long. */
 const timeoutMs = 20_000;

@@ -2,10 +2,10 @@
  * A member whose peer port answers, and whose client port does not, has had no quorum since its start. That follows only
  * where this machine gets through to it, since the peer port is asked from the hosts.
  */
-import { asFailure } from "../../data/backup/failure.js";
-import { dialTarget } from "../../cluster-file/route.js";
-import type { Endpoint, MemberSpec } from "../../cluster-file/spec.js";
-import type { World } from "../../world/world.js";
+import { asFailure } from "../../data/backup/failure.ts";
+import { dialTarget } from "../../cluster-file/route.ts";
+import type { Endpoint, MemberSpec } from "../../cluster-file/spec.ts";
+import type { World } from "../../world/world.ts";
 
 /** Whether a firewall or sshd keeps this machine from both ports of a member that runs. */
 export async function isShutOut(member: MemberSpec, world: World): Promise<boolean> {

@@ -1,16 +1,16 @@
 /** The input of a diagnosis. */
-import { ownersConfig } from "../../adapters/host/places/supervisors.js";
-import { byHand, quorate } from "../../base/errors/advice.js";
-import type { Remedy } from "../../base/errors/remedy.js";
-import { hasClusterFile } from "../../cluster-file/connection.js";
-import { everyone, type Spec } from "../../cluster-file/spec.js";
-import type { ExactChoice } from "../../data/coordination/coordination.js";
-import { platformKeeps } from "../../platforms/of-cluster.js";
-import type { Facts } from "../observe/facts.js";
-import { reachableHost, type Observation } from "../observe/observation.js";
-import { configIn } from "../observe/unit-command.js";
-import { startOf } from "../observe/member-start.js";
-import type { DatabaseCopies } from "../../data/salvage/order.js";
+import { ownersConfig } from "../../adapters/host/places/supervisors.ts";
+import { byHand, quorate } from "../../base/errors/advice.ts";
+import type { Remedy } from "../../base/errors/remedy.ts";
+import { hasClusterFile } from "../../cluster-file/connection.ts";
+import { everyone, type Spec } from "../../cluster-file/spec.ts";
+import type { ExactChoice } from "../../data/coordination/coordination.ts";
+import { platformKeeps } from "../../platforms/of-cluster.ts";
+import type { Facts } from "../observe/facts.ts";
+import { reachableHost, type Observation } from "../observe/observation.ts";
+import { configIn } from "../observe/unit-command.ts";
+import { startOf } from "../observe/member-start.ts";
+import type { DatabaseCopies } from "../../data/salvage/order.ts";
 
 export interface RecoveryOptions extends ExactChoice {
   /** Unreachable members that the operator knows to be switched off or destroyed. */

@@ -1,21 +1,21 @@
 /** Surveys all members that can be reached, and compares their data. */
 import { join } from "node:path";
-import { everyone } from "../../cluster-file/spec.js";
-import { inWorkFolder } from "../../base/files/work-folder.js";
-import { isOfOtherHistory, type Damage } from "../copies/copy.js";
-import { sidesAmong, type Fork } from "../copies/forks.js";
-import { walOf } from "../copies/history.js";
-import { judgeCopies } from "../copies/judge-copies.js";
-import { commitOf, lower } from "../copies/rank.js";
-import { judgeHashes, type MemberHash } from "../observe/hashes.js";
-import { endpointsIn, highest } from "../observe/observation.js";
-import { compareRevisions, doRevisionsDiffer, type MemberRevision } from "../observe/revisions.js";
-import type { World } from "../../world/world.js";
-import { givenUpDamage, sideGivenUp } from "./forks.js";
-import { withLiveLogs } from "./live-logs.js";
-import { readSurvivor } from "./read-survivor.js";
-import { versionOf, type Situation } from "./situation.js";
-import type { OpenSurvivor, Survivor } from "./survivor.js";
+import { everyone } from "../../cluster-file/spec.ts";
+import { inWorkFolder } from "../../base/files/work-folder.ts";
+import { isOfOtherHistory, type Damage } from "../copies/copy.ts";
+import { sidesAmong, type Fork } from "../copies/forks.ts";
+import { walOf } from "../copies/history.ts";
+import { judgeCopies } from "../copies/judge-copies.ts";
+import { commitOf, lower } from "../copies/rank.ts";
+import { judgeHashes, type MemberHash } from "../observe/hashes.ts";
+import { endpointsIn, highest } from "../observe/observation.ts";
+import { compareRevisions, doRevisionsDiffer, type MemberRevision } from "../observe/revisions.ts";
+import type { World } from "../../world/world.ts";
+import { givenUpDamage, sideGivenUp } from "./forks.ts";
+import { withLiveLogs } from "./live-logs.ts";
+import { readSurvivor } from "./read-survivor.ts";
+import { versionOf, type Situation } from "./situation.ts";
+import type { OpenSurvivor, Survivor } from "./survivor.ts";
 
 export interface Surveyed {
   readonly survivors: readonly Survivor[];

@@ -1,19 +1,19 @@
 /** The members' states as the survey of their files shows them, for the triage. Pure. */
-import { promotedBy } from "../../adapters/etcd/wal/member-changes.js";
-import { addressIn, isIpHost } from "../../cluster-file/any-address.js";
-import { wasFound } from "../../cluster-file/target.js";
-import { isUsable, type Damage } from "../copies/copy.js";
-import { judgeCopies } from "../copies/judge-copies.js";
-import { completeAmong, mostRevisionOf } from "../copies/rank.js";
-import { factsAbout } from "../observe/facts.js";
-import { readListing } from "../observe/member-list.js";
-import { reachableHost, servingIn } from "../observe/observation.js";
-import { quorumOf } from "../observe/quorum.js";
-import type { MemberState, TriagedMember, Wreck } from "../triage/wreck.js";
-import { isRunning, type Situation } from "./situation.js";
-import { isSalvageable, type Salvageable, type Survivor } from "./survivor.js";
-import { isSaidGone, type Voter } from "./voters.js";
-import { cannotStart } from "./unwritable-members.js";
+import { promotedBy } from "../../adapters/etcd/wal/member-changes.ts";
+import { addressIn, isIpHost } from "../../cluster-file/any-address.ts";
+import { wasFound } from "../../cluster-file/target.ts";
+import { isUsable, type Damage } from "../copies/copy.ts";
+import { judgeCopies } from "../copies/judge-copies.ts";
+import { completeAmong, mostRevisionOf } from "../copies/rank.ts";
+import { factsAbout } from "../observe/facts.ts";
+import { readListing } from "../observe/member-list.ts";
+import { reachableHost, servingIn } from "../observe/observation.ts";
+import { quorumOf } from "../observe/quorum.ts";
+import type { MemberState, TriagedMember, Wreck } from "../triage/wreck.ts";
+import { isRunning, type Situation } from "./situation.ts";
+import { isSalvageable, type Salvageable, type Survivor } from "./survivor.ts";
+import { isSaidGone, type Voter } from "./voters.ts";
+import { cannotStart } from "./unwritable-members.ts";
 
 const statesByDamage: Readonly<Partial<Record<Damage["kind"], MemberState>>> = {
   "lost-disk": "empty",

@@ -1,9 +1,9 @@
 /** What is left of one member: its copy of the data, and what a recovery needs to continue from it. */
-import type { KvHash } from "../../adapters/etcd/cluster.js";
-import type { RaftLog } from "../../adapters/etcd/wal/raft-log.js";
-import type { DataIdentity } from "../../data/lineage/identity.js";
-import type { Mending } from "../../data/salvage/mending.js";
-import { isCandidate, type Copy, type Store } from "../copies/copy.js";
+import type { KvHash } from "../../adapters/etcd/cluster.ts";
+import type { RaftLog } from "../../adapters/etcd/wal/raft-log.ts";
+import type { DataIdentity } from "../../data/lineage/identity.ts";
+import type { Mending } from "../../data/salvage/mending.ts";
+import { isCandidate, type Copy, type Store } from "../copies/copy.ts";
 
 export interface Survivor extends Copy {
   /** Name of the file in `member/snap` that has the store. */

@@ -1,15 +1,15 @@
 /** Members with sound data on a disk that cannot be written. Their data is compared, but nothing can rest on them. */
-import { everyone, type MemberSpec } from "../../cluster-file/spec.js";
-import type { Reachable } from "../../adapters/host/host.js";
-import { judgeCopies } from "../copies/judge-copies.js";
-import { reachableHost } from "../observe/observation.js";
-import { hasReadOnlyData, isUnwritable } from "../observe/writable-disks.js";
-import type { Situation } from "./situation.js";
-import type { Salvageable, Survivor } from "./survivor.js";
-import { isSaidGone } from "./voters.js";
-import { again, byHand, onlyIf } from "../../base/errors/advice.js";
-import { adviceFor } from "../../platforms/of-cluster.js";
-import type { Objection } from "./diagnosis.js";
+import { everyone, type MemberSpec } from "../../cluster-file/spec.ts";
+import type { Reachable } from "../../adapters/host/host.ts";
+import { judgeCopies } from "../copies/judge-copies.ts";
+import { reachableHost } from "../observe/observation.ts";
+import { hasReadOnlyData, isUnwritable } from "../observe/writable-disks.ts";
+import type { Situation } from "./situation.ts";
+import type { Salvageable, Survivor } from "./survivor.ts";
+import { isSaidGone } from "./voters.ts";
+import { again, byHand, onlyIf } from "../../base/errors/advice.ts";
+import { adviceFor } from "../../platforms/of-cluster.ts";
+import type { Objection } from "./diagnosis.ts";
 
 function holds(
   test: (member: MemberSpec, host: Reachable | undefined) => boolean,

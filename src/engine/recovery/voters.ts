@@ -1,15 +1,15 @@
 /** Whether the quorum is really lost: what is known of each voter, and the reasons for doubt. */
-import { isSuccessorOf, peerAddressesOf } from "../../cluster-file/replaced-member.js";
-import { everyone } from "../../cluster-file/spec.js";
-import { adviceWord, byHand, onlyIf } from "../../base/errors/advice.js";
-import type { ListedMember } from "../../adapters/etcd/cluster.js";
-import { adviceFor } from "../../platforms/of-cluster.js";
-import { isUsable } from "../copies/copy.js";
-import { saysNoLeader, tlsRefusalOf } from "../observe/failed-request.js";
-import { servingIn } from "../observe/observation.js";
-import type { Objection } from "./diagnosis.js";
-import { isRunning, stopAll, type Situation } from "./situation.js";
-import type { Survivor } from "./survivor.js";
+import { isSuccessorOf, peerAddressesOf } from "../../cluster-file/replaced-member.ts";
+import { everyone } from "../../cluster-file/spec.ts";
+import { adviceWord, byHand, onlyIf } from "../../base/errors/advice.ts";
+import type { ListedMember } from "../../adapters/etcd/cluster.ts";
+import { adviceFor } from "../../platforms/of-cluster.ts";
+import { isUsable } from "../copies/copy.ts";
+import { saysNoLeader, tlsRefusalOf } from "../observe/failed-request.ts";
+import { servingIn } from "../observe/observation.ts";
+import type { Objection } from "./diagnosis.ts";
+import { isRunning, stopAll, type Situation } from "./situation.ts";
+import type { Survivor } from "./survivor.ts";
 
 export interface Voter extends ListedMember {
   /** Its peer port answers a host, or this machine. */

@@ -1,21 +1,21 @@
 /** The diagnosis of a cluster that has a leader: at most single members need a repair. */
-import { invariant } from "../../base/errors/errors.js";
-import { quorateText } from "../../base/errors/instructions.js";
-import { hasClusterFile } from "../../cluster-file/connection.js";
-import { isSuccessorOf } from "../../cluster-file/replaced-member.js";
-import type { MemberSpec, Spec } from "../../cluster-file/spec.js";
-import { clusterTargetOf, hasPlace, wasFound } from "../../cluster-file/target.js";
-import { adviceFor, platformKeeps } from "../../platforms/of-cluster.js";
-import { describeDamage } from "../copies/copy.js";
-import { judgeCopies } from "../copies/judge-copies.js";
-import { factsAbout } from "../observe/facts.js";
-import { hungDisksIn } from "../observe/hung-disk.js";
-import { isVoter, quorumOf } from "../observe/quorum.js";
-import { triage, type Triage } from "../triage/triage.js";
-import { stoppedMembers, unclear, type Diagnosis } from "./diagnosis.js";
-import type { Situation } from "./situation.js";
-import { isRepairable, troubleOf, wreckWithQuorum } from "./surveyed-wreck.js";
-import type { Survivor } from "./survivor.js";
+import { invariant } from "../../base/errors/errors.ts";
+import { quorateText } from "../../base/errors/instructions.ts";
+import { hasClusterFile } from "../../cluster-file/connection.ts";
+import { isSuccessorOf } from "../../cluster-file/replaced-member.ts";
+import type { MemberSpec, Spec } from "../../cluster-file/spec.ts";
+import { clusterTargetOf, hasPlace, wasFound } from "../../cluster-file/target.ts";
+import { adviceFor, platformKeeps } from "../../platforms/of-cluster.ts";
+import { describeDamage } from "../copies/copy.ts";
+import { judgeCopies } from "../copies/judge-copies.ts";
+import { factsAbout } from "../observe/facts.ts";
+import { hungDisksIn } from "../observe/hung-disk.ts";
+import { isVoter, quorumOf } from "../observe/quorum.ts";
+import { triage, type Triage } from "../triage/triage.ts";
+import { stoppedMembers, unclear, type Diagnosis } from "./diagnosis.ts";
+import type { Situation } from "./situation.ts";
+import { isRepairable, troubleOf, wreckWithQuorum } from "./surveyed-wreck.ts";
+import type { Survivor } from "./survivor.ts";
 
 const found = "The cluster has a quorum.";
 

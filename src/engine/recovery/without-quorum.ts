@@ -1,17 +1,17 @@
 /** The diagnosis of a cluster in which no member reports a leader. */
-import { adviceWord, byHand, namesText, quorate } from "../../base/errors/advice.js";
-import { adviceFor } from "../../platforms/of-cluster.js";
-import { judgeCopies } from "../copies/judge-copies.js";
-import { explainOrder } from "../copies/rank.js";
-import { quorumOf } from "../observe/quorum.js";
-import { triage, type Triage } from "../triage/triage.js";
-import { choose } from "./choose.js";
-import { stoppedMembers, unclear, type Diagnosis, type Objection } from "./diagnosis.js";
-import type { Situation } from "./situation.js";
-import { isDecided, soundVoters, whyNoRestart, wreckWithoutQuorum } from "./surveyed-wreck.js";
-import { isSalvageable, type Salvageable, type Survivor } from "./survivor.js";
-import { doubtsAbout, type Voter } from "./voters.js";
-import { cannotStart, doubtsAboutUnwritable, usualSurvivor } from "./unwritable-members.js";
+import { adviceWord, byHand, namesText, quorate } from "../../base/errors/advice.ts";
+import { adviceFor } from "../../platforms/of-cluster.ts";
+import { judgeCopies } from "../copies/judge-copies.ts";
+import { explainOrder } from "../copies/rank.ts";
+import { quorumOf } from "../observe/quorum.ts";
+import { triage, type Triage } from "../triage/triage.ts";
+import { choose } from "./choose.ts";
+import { stoppedMembers, unclear, type Diagnosis, type Objection } from "./diagnosis.ts";
+import type { Situation } from "./situation.ts";
+import { isDecided, soundVoters, whyNoRestart, wreckWithoutQuorum } from "./surveyed-wreck.ts";
+import { isSalvageable, type Salvageable, type Survivor } from "./survivor.ts";
+import { doubtsAbout, type Voter } from "./voters.ts";
+import { cannotStart, doubtsAboutUnwritable, usualSurvivor } from "./unwritable-members.ts";
 
 const objection = (code: Objection["code"], message: string, next?: string): Objection => ({
   code,

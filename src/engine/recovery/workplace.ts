@@ -1,14 +1,14 @@
 /** Whether, and where, a member's host can make the new data of a recovery itself. Pure. */
 import { posix } from "node:path";
-import type { MemberSpec, Spec } from "../../cluster-file/spec.js";
-import { machinePlaceOf } from "../../cluster-file/target.js";
-import type { Workplace } from "../../data/salvage/order.js";
-import { platformKeeps } from "../../platforms/of-cluster.js";
-import { databaseBytesOf, dataRoom } from "../observe/database.js";
-import { reachableHost, type Observation } from "../observe/observation.js";
-import { releasePath } from "../observe/question.js";
-import { restoreFolders } from "../observe/restore-folders.js";
-import { compareVersions } from "../../base/versions/versions.js";
+import type { MemberSpec, Spec } from "../../cluster-file/spec.ts";
+import { machinePlaceOf } from "../../cluster-file/target.ts";
+import type { Workplace } from "../../data/salvage/order.ts";
+import { platformKeeps } from "../../platforms/of-cluster.ts";
+import { databaseBytesOf, dataRoom } from "../observe/database.ts";
+import { reachableHost, type Observation } from "../observe/observation.ts";
+import { releasePath } from "../observe/question.ts";
+import { restoreFolders } from "../observe/restore-folders.ts";
+import { compareVersions } from "../../base/versions/versions.ts";
 
 /** A smaller database crosses even a slow link in less time than the work on its host takes. */
 const leastBytes = 16 << 20;

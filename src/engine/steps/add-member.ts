@@ -1,9 +1,9 @@
-import { invariant } from "../../base/errors/errors.js";
-import { withMember } from "../observe/facts.js";
-import { canAddVoter, quorum } from "../observe/quorum.js";
-import { callDeadline, changeCluster, entryAt, waitUntilListed } from "./ask-cluster.js";
-import type { StepBase, StepKind } from "./step.js";
-import { peerName } from "./needs.js";
+import { invariant } from "../../base/errors/errors.ts";
+import { withMember } from "../observe/facts.ts";
+import { canAddVoter, quorum } from "../observe/quorum.ts";
+import { callDeadline, changeCluster, entryAt, waitUntilListed } from "./ask-cluster.ts";
+import type { StepBase, StepKind } from "./step.ts";
+import { peerName } from "./needs.ts";
 
 /** Add a member to the cluster as a learner, which does not count for the quorum until it is promoted. */
 export interface AddMember extends StepBase<"add-member"> {

@@ -1,4 +1,4 @@
-import type { StepBase, StepKind } from "./step.js";
+import type { StepBase, StepKind } from "./step.ts";
 
 /** Sign with the desired CA from now on. quorate's own certificates are replaced at once. */
 export interface AdoptCa extends StepBase<"adopt-ca"> {

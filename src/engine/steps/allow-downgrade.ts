@@ -1,7 +1,7 @@
-import type { Facts } from "../observe/facts.js";
-import { isVoter } from "../observe/quorum.js";
-import { callDeadline, changeCluster, leaderOf } from "./ask-cluster.js";
-import type { StepBase, StepKind } from "./step.js";
+import type { Facts } from "../observe/facts.ts";
+import { isVoter } from "../observe/quorum.ts";
+import { callDeadline, changeCluster, leaderOf } from "./ask-cluster.ts";
+import type { StepBase, StepKind } from "./step.ts";
 
 /** Enable the downgrade in etcd; each member then writes its storage in the format of the older line. */
 export interface AllowDowngrade extends StepBase<"allow-downgrade"> {

@@ -1,13 +1,13 @@
 /** Requests that change users and roles, sent to the member that the step names: etcd replicates the change. */
-import { asEtcdError, type AuthChange } from "../../adapters/etcd/cluster.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import { nobody } from "../observe/auth.js";
-import type { AuthFacts, Facts } from "../observe/facts.js";
-import { noteAuthSwitch } from "../observe/note-auth-switch.js";
-import { runningQuorum } from "../observe/quorum.js";
-import type { Hidden } from "../../adapters/pki/passwords.js";
-import { callDeadline } from "./ask-cluster.js";
-import type { StepContext, Refusal, StepBase } from "./step.js";
+import { asEtcdError, type AuthChange } from "../../adapters/etcd/cluster.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { nobody } from "../observe/auth.ts";
+import type { AuthFacts, Facts } from "../observe/facts.ts";
+import { noteAuthSwitch } from "../observe/note-auth-switch.ts";
+import { runningQuorum } from "../observe/quorum.ts";
+import type { Hidden } from "../../adapters/pki/passwords.ts";
+import { callDeadline } from "./ask-cluster.ts";
+import type { StepContext, Refusal, StepBase } from "./step.ts";
 
 /** What all steps on users, roles and authentication have in common. */
 export const onAccess = {

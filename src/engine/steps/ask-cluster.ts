@@ -1,7 +1,7 @@
 /** Requests that change a running cluster. They go to the leader: followers only forward them, and may stop soon. */
-import { hasSuccessor } from "../../cluster-file/replaced-member.js";
-import { hasHosts } from "../../world/upkeep-world.js";
-import type { World } from "../../world/world.js";
+import { hasSuccessor } from "../../cluster-file/replaced-member.ts";
+import { hasHosts } from "../../world/upkeep-world.ts";
+import type { World } from "../../world/world.ts";
 import {
   asEtcdError,
   EtcdError,
@@ -9,11 +9,11 @@ import {
   type Member,
   type MemberListing,
   type MemberStatus,
-} from "../../adapters/etcd/cluster.js";
-import { QuorateError, type ErrorCode } from "../../base/errors/errors.js";
-import { everyone } from "../../cluster-file/spec.js";
-import { otherClientUrls } from "../observe/question.js";
-import type { RequestContext, StepContext } from "./step.js";
+} from "../../adapters/etcd/cluster.ts";
+import { QuorateError, type ErrorCode } from "../../base/errors/errors.ts";
+import { everyone } from "../../cluster-file/spec.ts";
+import { otherClientUrls } from "../observe/question.ts";
+import type { RequestContext, StepContext } from "./step.ts";
 
 /** Timeout of one call in milliseconds. etcd answers these calls within a few milliseconds, or not at all. */
 export const callDeadline = 3_000;

@@ -1,8 +1,8 @@
-import { QuorateError } from "../../base/errors/errors.js";
-import { again, byHand, joined } from "../../base/errors/advice.js";
-import { asEtcdError, type Member } from "../../adapters/etcd/cluster.js";
-import { withFindings } from "../observe/facts.js";
-import type { StepBase, StepKind } from "./step.js";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { again, byHand, joined } from "../../base/errors/advice.ts";
+import { asEtcdError, type Member } from "../../adapters/etcd/cluster.ts";
+import { withFindings } from "../observe/facts.ts";
+import type { StepBase, StepKind } from "./step.ts";
 
 /**
  * Advance a fenced cluster past the revisions that clients may have got from lost members, and compact, so that

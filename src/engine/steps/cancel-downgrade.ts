@@ -1,5 +1,5 @@
-import { callDeadline, changeCluster, leaderOf } from "./ask-cluster.js";
-import type { StepBase, StepKind } from "./step.js";
+import { callDeadline, changeCluster, leaderOf } from "./ask-cluster.ts";
+import type { StepBase, StepKind } from "./step.ts";
 
 /** Cancel a downgrade that is still enabled but no longer requested; until then no member can be upgraded. */
 export interface CancelDowngrade extends StepBase<"cancel-downgrade"> {

@@ -1,12 +1,12 @@
-import { count } from "../../base/errors/count.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import type { Member } from "../../adapters/etcd/cluster.js";
-import { countAt } from "../../data/backup/fingerprint.js";
-import { withFindings } from "../observe/facts.js";
-import { compareHashes } from "../observe/hashes.js";
-import { lowestRevision, type RestoreRecord } from "../observe/restore-record.js";
-import { comparePasswords, forgetUnset } from "./restored-passwords.js";
-import type { StepBase, StepKind } from "./step.js";
+import { count } from "../../base/errors/count.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import type { Member } from "../../adapters/etcd/cluster.ts";
+import { countAt } from "../../data/backup/fingerprint.ts";
+import { withFindings } from "../observe/facts.ts";
+import { compareHashes } from "../observe/hashes.ts";
+import { lowestRevision, type RestoreRecord } from "../observe/restore-record.ts";
+import { comparePasswords, forgetUnset } from "./restored-passwords.ts";
+import type { StepBase, StepKind } from "./step.ts";
 
 /** Check that the members are the new cluster, can commit, have the keys of the backup, and have the same hash. */
 export interface CheckRestored extends StepBase<"check-restored"> {

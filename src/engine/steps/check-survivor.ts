@@ -1,8 +1,8 @@
-import { QuorateError } from "../../base/errors/errors.js";
-import { withFindings, withMember } from "../observe/facts.js";
-import { hashDeadline } from "../observe/hashes.js";
-import { hashText } from "../recovery/survivor.js";
-import type { StepBase, StepKind } from "./step.js";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { withFindings, withMember } from "../observe/facts.ts";
+import { hashDeadline } from "../observe/hashes.ts";
+import { hashText } from "../recovery/survivor.ts";
+import type { StepBase, StepKind } from "./step.ts";
 
 /** Check that the survivor is the only member, commits, and has the data that was surveyed. */
 export interface CheckSurvivor extends StepBase<"check-survivor"> {

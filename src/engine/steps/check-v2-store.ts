@@ -1,9 +1,9 @@
-import { QuorateError } from "../../base/errors/errors.js";
-import { again, byHand } from "../../base/errors/advice.js";
-import { compareVersions } from "../../base/versions/versions.js";
-import { withFindings } from "../observe/facts.js";
-import type { StepBase, StepKind } from "./step.js";
-import type { HostAction } from "../../adapters/host/host.js";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { again, byHand } from "../../base/errors/advice.ts";
+import { compareVersions } from "../../base/versions/versions.ts";
+import { withFindings } from "../observe/facts.ts";
+import type { StepBase, StepKind } from "./step.ts";
+import type { HostAction } from "../../adapters/host/host.ts";
 
 /** Check that a member's data has no keys of the v2 API, with which etcd 3.6 would not start. */
 export interface CheckV2Store extends StepBase<"check-v2-store">, Omit<Search, "do" | "answer"> {

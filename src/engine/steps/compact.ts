@@ -1,10 +1,10 @@
-import { EtcdError, ifEtcdFails, isRewriteAt, type Member } from "../../adapters/etcd/cluster.js";
-import { etcdErrorName } from "../../adapters/etcd/keys/error-names.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import { hazardNamed } from "../../base/versions/hazards.js";
-import { canAgree } from "../observe/quorum.js";
-import { callDeadline } from "./ask-cluster.js";
-import type { StepBase, RequestContext, RequestKind } from "./step.js";
+import { EtcdError, ifEtcdFails, isRewriteAt, type Member } from "../../adapters/etcd/cluster.ts";
+import { etcdErrorName } from "../../adapters/etcd/keys/error-names.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { hazardNamed } from "../../base/versions/hazards.ts";
+import { canAgree } from "../observe/quorum.ts";
+import { callDeadline } from "./ask-cluster.ts";
+import type { StepBase, RequestContext, RequestKind } from "./step.ts";
 
 /** Compact history up to a revision, on every member. Earlier revisions can no longer be read or watched. */
 export interface Compact extends StepBase<"compact"> {

@@ -1,7 +1,7 @@
-import { QuorateError } from "../../base/errors/errors.js";
-import { withFindings } from "../observe/facts.js";
-import { compareHashes } from "../observe/hashes.js";
-import type { StepBase, StepKind } from "./step.js";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { withFindings } from "../observe/facts.ts";
+import { compareHashes } from "../observe/hashes.ts";
+import type { StepBase, StepKind } from "./step.ts";
 
 /** Check that members have the same HashKV. */
 export interface CompareData extends StepBase<"compare-data"> {

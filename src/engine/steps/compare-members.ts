@@ -1,8 +1,8 @@
-import { EtcdError, type ListedMember, type Member, type StoredMembers } from "../../adapters/etcd/cluster.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import { withFindings } from "../observe/facts.js";
-import { mismatchesOf, mismatchText } from "../observe/stored-members.js";
-import type { StepBase, StepKind } from "./step.js";
+import { EtcdError, type ListedMember, type Member, type StoredMembers } from "../../adapters/etcd/cluster.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { withFindings } from "../observe/facts.ts";
+import { mismatchesOf, mismatchText } from "../observe/stored-members.ts";
+import type { StepBase, StepKind } from "./step.ts";
 
 /** Check that every v3 store has the members of the member list, since the next line uses the v3 store. */
 export interface CompareMembers extends StepBase<"compare-members"> {

@@ -1,5 +1,5 @@
-import { withMember } from "../observe/facts.js";
-import type { StepBase, StepKind } from "./step.js";
+import { withMember } from "../observe/facts.ts";
+import type { StepBase, StepKind } from "./step.ts";
 
 /**
  * Write the CA's certificate to `paths.ca-copy`, where no file is. Other programs come to rely on it, so it is a file

@@ -1,17 +1,17 @@
-import { quorateText } from "../../base/errors/instructions.js";
-import { memberNamed } from "../../cluster-file/spec.js";
-import { adviceWord, byHand, quorate } from "../../base/errors/advice.js";
-import { invariant, QuorateError } from "../../base/errors/errors.js";
-import { desiredQuotaOf } from "../observe/database.js";
-import { withMember } from "../observe/facts.js";
-import type { DatabaseCopies, NewData, SalvageOrder } from "../../data/salvage/order.js";
-import { stage, type Staging } from "./new-data.js";
-import { forgetUnset } from "./restored-passwords.js";
-import type { StepBase, StepContext, StepKind } from "./step.js";
-import { filesIn, room } from "./needs.js";
+import { quorateText } from "../../base/errors/instructions.ts";
+import { memberNamed } from "../../cluster-file/spec.ts";
+import { adviceWord, byHand, quorate } from "../../base/errors/advice.ts";
+import { invariant, QuorateError } from "../../base/errors/errors.ts";
+import { desiredQuotaOf } from "../observe/database.ts";
+import { withMember } from "../observe/facts.ts";
+import type { DatabaseCopies, NewData, SalvageOrder } from "../../data/salvage/order.ts";
+import { stage, type Staging } from "./new-data.ts";
+import { forgetUnset } from "./restored-passwords.ts";
+import type { StepBase, StepContext, StepKind } from "./step.ts";
+import { filesIn, room } from "./needs.ts";
 import { posix } from "node:path";
-import type { Host } from "../../adapters/host/host.js";
-import { filesIn as filesOnHost } from "../../adapters/host/stream-file.js";
+import type { Host } from "../../adapters/host/host.ts";
+import { filesIn as filesOnHost } from "../../adapters/host/stream-file.ts";
 
 /** Put a changed copy of a member's data beside it, as a cluster of one, and try it. The member is not touched. */
 export interface CopyData extends StepBase<"copy-data">, Pick<Staging, "note" | "startIsTrial"> {

@@ -1,9 +1,9 @@
-import { invariant } from "../../base/errors/errors.js";
-import { withMember, type Facts, type MemberFacts } from "../observe/facts.js";
-import { isHealthy, isVoter, quorum } from "../observe/quorum.js";
-import { hazardsOf } from "../../base/versions/hazards.js";
-import { failsAs } from "./ask-cluster.js";
-import type { StepBase, Refusal, RequestKind } from "./step.js";
+import { invariant } from "../../base/errors/errors.ts";
+import { withMember, type Facts, type MemberFacts } from "../observe/facts.ts";
+import { isHealthy, isVoter, quorum } from "../observe/quorum.ts";
+import { hazardsOf } from "../../base/versions/hazards.ts";
+import { failsAs } from "./ask-cluster.ts";
+import type { StepBase, Refusal, RequestKind } from "./step.ts";
 
 /** Defragment a member's database file. The member is unavailable meanwhile. */
 export interface DefragmentMember extends StepBase<"defragment-member"> {

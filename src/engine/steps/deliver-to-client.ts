@@ -1,16 +1,16 @@
 /** Writes the files of an update on a client's host, after it has kept the old ones. */
-import type { ClientProcess, Host, HostAction, Route } from "../../adapters/host/host.js";
-import type { ClientIssuer } from "../../adapters/pki/client-issuer.js";
-import { QuorateError, invariant } from "../../base/errors/errors.js";
-import { addressIn } from "../../cluster-file/any-address.js";
-import { clientNamed, type ListedClient } from "../../cluster-file/clients/listed-client.js";
-import { readApiServerManifest, withEtcdFlags } from "../observe/clients/api-server-manifest.js";
-import { etcdFlagsIn } from "../observe/clients/etcd-flags.js";
-import { listedClientsOf, readClientProcess } from "../observe/clients/observe-client.js";
-import { equal } from "../observe/facts.js";
-import { putText, type TextFile } from "./put-text.js";
-import type { StepContext } from "./step.js";
-import type { ClientUpdate } from "./update-client.js";
+import type { ClientProcess, Host, HostAction, Route } from "../../adapters/host/host.ts";
+import type { ClientIssuer } from "../../adapters/pki/client-issuer.ts";
+import { QuorateError, invariant } from "../../base/errors/errors.ts";
+import { addressIn } from "../../cluster-file/any-address.ts";
+import { clientNamed, type ListedClient } from "../../cluster-file/clients/listed-client.ts";
+import { readApiServerManifest, withEtcdFlags } from "../observe/clients/api-server-manifest.ts";
+import { etcdFlagsIn } from "../observe/clients/etcd-flags.ts";
+import { listedClientsOf, readClientProcess } from "../observe/clients/observe-client.ts";
+import { equal } from "../observe/facts.ts";
+import { putText, type TextFile } from "./put-text.ts";
+import type { StepContext } from "./step.ts";
+import type { ClientUpdate } from "./update-client.ts";
 
 const ofRoot = { mode: "0644", owner: "0", group: "0" };
 

@@ -1,5 +1,5 @@
-import { authAt, needsQuorum, onAccess, withAuth } from "./ask-auth.js";
-import type { StepBase, StepKind } from "./step.js";
+import { authAt, needsQuorum, onAccess, withAuth } from "./ask-auth.ts";
+import type { StepBase, StepKind } from "./step.ts";
 
 /** From now on every client certificate gives full access. Users and roles stay. */
 export type DisableAuth = StepBase<"disable-auth">;

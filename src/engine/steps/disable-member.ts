@@ -1,8 +1,8 @@
-import { withMember } from "../observe/facts.js";
-import type { StepBase, StepKind } from "./step.js";
-import { stopMember } from "./stop-member.js";
-import { clientUnitsOf } from "../../cluster-file/clients/listed-client.js";
-import { writable } from "./needs.js";
+import { withMember } from "../observe/facts.ts";
+import type { StepBase, StepKind } from "./step.ts";
+import { stopMember } from "./stop-member.ts";
+import { clientUnitsOf } from "../../cluster-file/clients/listed-client.ts";
+import { writable } from "./needs.ts";
 
 /** Stop a member so that a reboot does not start it again. */
 export interface DisableMember extends StepBase<"disable-member"> {

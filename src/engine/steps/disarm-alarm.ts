@@ -1,7 +1,7 @@
-import type { Facts } from "../observe/facts.js";
-import { isVoter } from "../observe/quorum.js";
-import { callDeadline, failsAs, proposerOf } from "./ask-cluster.js";
-import type { StepBase, Refusal, RequestKind } from "./step.js";
+import type { Facts } from "../observe/facts.ts";
+import { isVoter } from "../observe/quorum.ts";
+import { callDeadline, failsAs, proposerOf } from "./ask-cluster.ts";
+import type { StepBase, Refusal, RequestKind } from "./step.ts";
 
 /** Disarm an alarm of the cluster, for every member that it names. */
 export interface DisarmAlarm extends StepBase<"disarm-alarm"> {

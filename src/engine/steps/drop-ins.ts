@@ -1,6 +1,6 @@
 /** Drop-ins of a unit that quorate did not write. If they stayed, systemd would apply them to quorate's unit. */
 import { posix } from "node:path";
-import type { HostAction, HostObservation } from "../../adapters/host/host.js";
+import type { HostAction, HostObservation } from "../../adapters/host/host.ts";
 
 /** Disable drop-ins: rename the files in the unit's own folder, and mask those of a package or of several units. */
 export function setAside(unitPath: string, dropIns: readonly string[]): HostAction[] {

@@ -1,6 +1,6 @@
-import { adviceWord } from "../../base/errors/advice.js";
-import { authAt, authIn, needsQuorum, onAccess, withAuth } from "./ask-auth.js";
-import type { StepBase, StepKind } from "./step.js";
+import { adviceWord } from "../../base/errors/advice.ts";
+import { authAt, authIn, needsQuorum, onAccess, withAuth } from "./ask-auth.ts";
+import type { StepBase, StepKind } from "./step.ts";
 
 /** Delete a role from etcd. */
 export interface DropRole extends StepBase<"drop-role"> {

@@ -1,5 +1,5 @@
-import { authAt, authIn, needsQuorum, onAccess, withAuth } from "./ask-auth.js";
-import type { StepBase, StepKind } from "./step.js";
+import { authAt, authIn, needsQuorum, onAccess, withAuth } from "./ask-auth.ts";
+import type { StepBase, StepKind } from "./step.ts";
 
 /** Delete a user from etcd. */
 export interface DropUser extends StepBase<"drop-user"> {

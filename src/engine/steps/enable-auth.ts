@@ -1,6 +1,6 @@
-import { QuorateError } from "../../base/errors/errors.js";
-import { authAt, authIn, needsQuorum, onAccess, withAuth } from "./ask-auth.js";
-import type { StepBase, StepKind } from "./step.js";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { authAt, authIn, needsQuorum, onAccess, withAuth } from "./ask-auth.ts";
+import type { StepBase, StepKind } from "./step.ts";
 
 /** From now on etcd authenticates every client. */
 export interface EnableAuth extends StepBase<"enable-auth"> {

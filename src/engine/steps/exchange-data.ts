@@ -1,14 +1,14 @@
-import { markerPath, type HostAction } from "../../adapters/host/host.js";
-import { memberNamed } from "../../cluster-file/spec.js";
-import { withMember } from "../observe/facts.js";
-import { mountsOf } from "../observe/marked-disks.js";
-import { markerText, readMarker } from "../observe/member-marker.js";
-import { installing, withUnit, type UnitFile } from "./install-unit.js";
-import { putRecord, withPhase, type RecordFile } from "./note-restore.js";
-import { putText } from "./put-text.js";
-import type { StepBase, StepKind } from "./step.js";
-import { exchangeGuard } from "./new-data.js";
-import { filesIn, machine, peerName, trust, writable } from "./needs.js";
+import { markerPath, type HostAction } from "../../adapters/host/host.ts";
+import { memberNamed } from "../../cluster-file/spec.ts";
+import { withMember } from "../observe/facts.ts";
+import { mountsOf } from "../observe/marked-disks.ts";
+import { markerText, readMarker } from "../observe/member-marker.ts";
+import { installing, withUnit, type UnitFile } from "./install-unit.ts";
+import { putRecord, withPhase, type RecordFile } from "./note-restore.ts";
+import { putText } from "./put-text.ts";
+import type { StepBase, StepKind } from "./step.ts";
+import { exchangeGuard } from "./new-data.ts";
+import { filesIn, machine, peerName, trust, writable } from "./needs.ts";
 
 /** Move a stopped member's data aside, put the staged data in its place, and install the unit that is to start it. */
 export interface ExchangeData extends StepBase<"exchange-data">, RecordFile {

@@ -1,9 +1,9 @@
 /** What the steps of drills share: the host has the undo of a fault before the fault begins. */
-import type { HostAction } from "../../adapters/host/host.js";
-import type { Spec } from "../../cluster-file/spec.js";
-import { withFindings, withMember, type Facts } from "../observe/facts.js";
-import { restartMember, type RestartMember } from "./restart-member.js";
-import type { FaultActions, Refusal, StepBase, StepContext } from "./step.js";
+import type { HostAction } from "../../adapters/host/host.ts";
+import type { Spec } from "../../cluster-file/spec.ts";
+import { withFindings, withMember, type Facts } from "../observe/facts.ts";
+import { restartMember, type RestartMember } from "./restart-member.ts";
+import type { FaultActions, Refusal, StepBase, StepContext } from "./step.ts";
 
 export interface FaultStep<Kind extends string = string> extends StepBase<Kind> {
   /** The role in which the operator has agreed to its fault. */

@@ -3,18 +3,18 @@
  * So it gets an empty one with the IDs of its new entry, as etcd itself writes before it has heard from the leader.
  */
 import { posix } from "node:path";
-import { ifEtcdFails, type Member } from "../../adapters/etcd/cluster.js";
-import { firstSegment, segmentFrames } from "../../adapters/etcd/wal/write-log.js";
-import type { HostAction } from "../../adapters/host/host.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import { sha256Of } from "../../base/files/digest.js";
-import { memberNamed, type MemberSpec, type Spec } from "../../cluster-file/spec.js";
-import type { Joining, SalvagedFile } from "../../data/salvage/order.js";
-import { misleadingContainers, hasUnadvertisedPeers } from "../observe/advertised-peers.js";
-import { restoreFolders } from "../observe/restore-folders.js";
-import { ownersProgramOf, startOnce } from "./first-start.js";
-import { receiving } from "./new-data.js";
-import type { StepContext } from "./step.js";
+import { ifEtcdFails, type Member } from "../../adapters/etcd/cluster.ts";
+import { firstSegment, segmentFrames } from "../../adapters/etcd/wal/write-log.ts";
+import type { HostAction } from "../../adapters/host/host.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { sha256Of } from "../../base/files/digest.ts";
+import { memberNamed, type MemberSpec, type Spec } from "../../cluster-file/spec.ts";
+import type { Joining, SalvagedFile } from "../../data/salvage/order.ts";
+import { misleadingContainers, hasUnadvertisedPeers } from "../observe/advertised-peers.ts";
+import { restoreFolders } from "../observe/restore-folders.ts";
+import { ownersProgramOf, startOnce } from "./first-start.ts";
+import { receiving } from "./new-data.ts";
+import type { StepContext } from "./step.ts";
 
 const deadline = 5_000;
 

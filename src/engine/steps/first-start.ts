@@ -2,17 +2,17 @@
  * Lets a member join that would not find the leader with an empty WAL. Its owner's program runs once beside the owner's
  * unit, with the bootstrap flags of a join, until it has caught up. Its data then names the other members.
  */
-import type { ListedMember } from "../../adapters/etcd/cluster.js";
-import type { OwnersProgram } from "../../adapters/host/places/supervisor.js";
-import { supervisorOf } from "../../adapters/host/places/supervisors.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import { again, byHand } from "../../base/errors/advice.js";
-import type { MemberSpec, Spec } from "../../cluster-file/spec.js";
-import { machinePlaceOf } from "../../cluster-file/target.js";
-import { throwAwayUnit } from "../../cluster-file/throw-away-unit.js";
-import { advertisingFlag } from "../observe/advertised-peers.js";
-import { unknown } from "../observe/flags.js";
-import type { StepContext } from "./step.js";
+import type { ListedMember } from "../../adapters/etcd/cluster.ts";
+import type { OwnersProgram } from "../../adapters/host/places/supervisor.ts";
+import { supervisorOf } from "../../adapters/host/places/supervisors.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { again, byHand } from "../../base/errors/advice.ts";
+import type { MemberSpec, Spec } from "../../cluster-file/spec.ts";
+import { machinePlaceOf } from "../../cluster-file/target.ts";
+import { throwAwayUnit } from "../../cluster-file/throw-away-unit.ts";
+import { advertisingFlag } from "../observe/advertised-peers.ts";
+import { unknown } from "../observe/flags.ts";
+import type { StepContext } from "./step.ts";
 
 /** The leader may have to send a database of several gigabytes. */
 const limitSeconds = 1_800;

@@ -1,4 +1,4 @@
-import type { StepBase, StepKind } from "./step.js";
+import type { StepBase, StepKind } from "./step.ts";
 
 /** quorate itself trusts only the desired CA from now on. */
 export interface ForgetCa extends StepBase<"forget-ca"> {

@@ -1,6 +1,6 @@
-import { homeOf } from "../../cluster-file/former-members.js";
-import { withFindings } from "../observe/facts.js";
-import type { StepBase, StepKind } from "./step.js";
+import { homeOf } from "../../cluster-file/former-members.ts";
+import { withFindings } from "../observe/facts.ts";
+import type { StepBase, StepKind } from "./step.ts";
 
 /** Stop observing the host of a removed member, because the host will not return. */
 export interface ForgetMember extends StepBase<"forget-member"> {

@@ -1,7 +1,7 @@
-import { withMember } from "../observe/facts.js";
-import { stopsOn } from "../observe/stop-record.js";
-import { putStops, type StopsFile } from "./note-stop.js";
-import type { StepBase, StepKind } from "./step.js";
+import { withMember } from "../observe/facts.ts";
+import { stopsOn } from "../observe/stop-record.ts";
+import { putStops, type StopsFile } from "./note-stop.ts";
+import type { StepBase, StepKind } from "./step.ts";
 
 /** Remove from this member's host the records of members that run again, or have left the cluster. */
 export interface ForgetStops extends StepBase<"forget-stops">, StopsFile {

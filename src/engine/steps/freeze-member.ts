@@ -1,6 +1,6 @@
-import type { Spec } from "../../cluster-file/spec.js";
-import { afterInterruption, dataOf, guardFault, inflict, lastingSeconds, type FaultStep } from "./fault.js";
-import type { FaultActions, StepKind } from "./step.js";
+import type { Spec } from "../../cluster-file/spec.ts";
+import { afterInterruption, dataOf, guardFault, inflict, lastingSeconds, type FaultStep } from "./fault.ts";
+import type { FaultActions, StepKind } from "./step.ts";
 
 /** The fault of a drill: SIGSTOP for a member, and SIGCONT after a while. */
 export interface FreezeMember extends FaultStep<"freeze-member"> {

@@ -1,5 +1,5 @@
-import { withMember } from "../observe/facts.js";
-import type { StepBase, StepKind } from "./step.js";
+import { withMember } from "../observe/facts.ts";
+import type { StepBase, StepKind } from "./step.ts";
 
 /** Leave a node to kubeadm: manifests that quorate has moved return, and quorate's own files are removed. */
 export interface GiveBack extends StepBase<"give-back"> {

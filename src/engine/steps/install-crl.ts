@@ -1,7 +1,7 @@
-import type { Owner } from "../../adapters/host/host.js";
-import { withMember } from "../observe/facts.js";
-import type { StepBase, StepKind } from "./step.js";
-import { filesIn, trust } from "./needs.js";
+import type { Owner } from "../../adapters/host/host.ts";
+import { withMember } from "../observe/facts.ts";
+import type { StepBase, StepKind } from "./step.ts";
+import { filesIn, trust } from "./needs.ts";
 
 /** Update the CRL in place. etcd reads it at each handshake, so nothing is restarted. */
 export interface PutList extends StepBase<"put-list">, Owner {

@@ -1,9 +1,9 @@
 import { join } from "node:path";
-import type { HostAction, Owner } from "../../adapters/host/host.js";
-import type { OwnProgram, Release, ReleaseFolder } from "../../adapters/release/release.js";
-import { withMember } from "../observe/facts.js";
-import type { StepBase, StepKind } from "./step.js";
-import { filesIn, machine, room } from "./needs.js";
+import type { HostAction, Owner } from "../../adapters/host/host.ts";
+import type { OwnProgram, Release, ReleaseFolder } from "../../adapters/release/release.ts";
+import { withMember } from "../observe/facts.ts";
+import type { StepBase, StepKind } from "./step.ts";
+import { filesIn, machine, room } from "./needs.ts";
 
 /** Install etcd, etcdctl and (from 3.5) etcdutl in a folder of their own. */
 export interface InstallRelease extends StepBase<"install-release">, Owner {

@@ -3,15 +3,15 @@
  * certificates again at each handshake, and the CA only at its start.
  */
 import { join } from "node:path";
-import { withMember } from "../observe/facts.js";
-import { liveSet, questionFor } from "../observe/question.js";
-import { joinCas } from "../observe/trusted-cas.js";
-import type { HostAction, Owner } from "../../adapters/host/host.js";
-import type { MemberTrust, TrustFile } from "../../adapters/pki/authority.js";
-import { memberNamed } from "../../cluster-file/spec.js";
-import { putText } from "./put-text.js";
-import type { StepBase, StepContext, StepKind } from "./step.js";
-import { filesIn, trust } from "./needs.js";
+import { withMember } from "../observe/facts.ts";
+import { liveSet, questionFor } from "../observe/question.ts";
+import { joinCas } from "../observe/trusted-cas.ts";
+import type { HostAction, Owner } from "../../adapters/host/host.ts";
+import type { MemberTrust, TrustFile } from "../../adapters/pki/authority.ts";
+import { memberNamed } from "../../cluster-file/spec.ts";
+import { putText } from "./put-text.ts";
+import type { StepBase, StepContext, StepKind } from "./step.ts";
+import { filesIn, trust } from "./needs.ts";
 
 /** Install a member's certificates and keys in a new folder beside the old one, then switch the link `live` to it. */
 export interface InstallTrust extends StepBase<"install-trust">, Owner {

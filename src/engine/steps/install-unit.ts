@@ -1,12 +1,12 @@
-import { digestOf } from "../../base/files/digest.js";
-import { withMember, type Facts, type MemberFacts } from "../observe/facts.js";
-import type { HostAction } from "../../adapters/host/host.js";
-import { setAside } from "./drop-ins.js";
-import { putText, type TextFile } from "./put-text.js";
-import type { StepBase, StepKind } from "./step.js";
-import { filesIn, machine, trust } from "./needs.js";
-import { putVariables, type WithVariables } from "./put-variables.js";
-import type { Spec } from "../../cluster-file/spec.js";
+import { digestOf } from "../../base/files/digest.ts";
+import { withMember, type Facts, type MemberFacts } from "../observe/facts.ts";
+import type { HostAction } from "../../adapters/host/host.ts";
+import { setAside } from "./drop-ins.ts";
+import { putText, type TextFile } from "./put-text.ts";
+import type { StepBase, StepKind } from "./step.ts";
+import { filesIn, machine, trust } from "./needs.ts";
+import { putVariables, type WithVariables } from "./put-variables.ts";
+import type { Spec } from "../../cluster-file/spec.ts";
 
 export interface UnitFile extends TextFile, WithVariables {
   /** Drop-ins of the unit that this file replaces; they are set aside. */

@@ -1,7 +1,7 @@
-import type { PeerTraffic } from "../../adapters/host/host.js";
-import type { Spec } from "../../cluster-file/spec.js";
-import { afterInterruption, dataOf, guardFault, inflict, lastingSeconds, type FaultStep } from "./fault.js";
-import type { FaultActions, StepKind } from "./step.js";
+import type { PeerTraffic } from "../../adapters/host/host.ts";
+import type { Spec } from "../../cluster-file/spec.ts";
+import { afterInterruption, dataOf, guardFault, inflict, lastingSeconds, type FaultStep } from "./fault.ts";
+import type { FaultActions, StepKind } from "./step.ts";
 
 /** The fault of a drill: a member's peer traffic is dropped for a while. Clients still reach it. */
 export interface IsolateMember extends FaultStep<"isolate-member"> {

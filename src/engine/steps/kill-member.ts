@@ -1,9 +1,9 @@
-import { dependentsIn } from "../../adapters/host/set-off.js";
-import type { Spec } from "../../cluster-file/spec.js";
-import { withFindings } from "../observe/facts.js";
-import { dataOf, guardFault, inflict, type FaultStep } from "./fault.js";
-import { restartMember, type RestartMember } from "./restart-member.js";
-import type { FaultActions, StepKind } from "./step.js";
+import { dependentsIn } from "../../adapters/host/set-off.ts";
+import type { Spec } from "../../cluster-file/spec.ts";
+import { withFindings } from "../observe/facts.ts";
+import { dataOf, guardFault, inflict, type FaultStep } from "./fault.ts";
+import { restartMember, type RestartMember } from "./restart-member.ts";
+import type { FaultActions, StepKind } from "./step.ts";
 
 /** The fault of a drill: SIGKILL for a member, which its host then starts again with the unit that it has. */
 export interface KillMember

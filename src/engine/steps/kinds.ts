@@ -1,9 +1,9 @@
 /** The steps that a plan can have: the kinds of `every-kind.ts`, by name. */
-import * as everyKind from "./every-kind.js";
-import type { Relocation } from "./relocation.js";
-import type { RequestKind, StepKind } from "./step.js";
-import { equal, type Facts } from "../observe/facts.js";
-import { filesIn, type StepNeed } from "./needs.js";
+import * as everyKind from "./every-kind.ts";
+import type { Relocation } from "./relocation.ts";
+import type { RequestKind, StepKind } from "./step.ts";
+import { equal, type Facts } from "../observe/facts.ts";
+import { filesIn, type StepNeed } from "./needs.ts";
 
 type Kind = (typeof everyKind)[keyof typeof everyKind];
 type StepOf<K> = K extends StepKind<infer S, unknown> ? S : never;

@@ -1,16 +1,16 @@
-import { ifEtcdFails } from "../../adapters/etcd/cluster.js";
-import { markerPath, type Owner } from "../../adapters/host/host.js";
-import { memberNamed } from "../../cluster-file/spec.js";
-import { evidenceOf } from "../../data/lineage/collect.js";
-import { storedHistory, type StoredHistory } from "../../data/lineage/identity.js";
-import { withDrift } from "../observe/drift.js";
-import { withMember } from "../observe/facts.js";
-import { mountsOf } from "../observe/marked-disks.js";
-import { acceptedOf, anyProcess, markerText, readMarker, type MemberMarker } from "../observe/member-marker.js";
-import { questionFor } from "../observe/question.js";
-import { putText } from "./put-text.js";
-import type { World } from "../../world/world.js";
-import type { StepBase, StepContext, StepKind } from "./step.js";
+import { ifEtcdFails } from "../../adapters/etcd/cluster.ts";
+import { markerPath, type Owner } from "../../adapters/host/host.ts";
+import { memberNamed } from "../../cluster-file/spec.ts";
+import { evidenceOf } from "../../data/lineage/collect.ts";
+import { storedHistory, type StoredHistory } from "../../data/lineage/identity.ts";
+import { withDrift } from "../observe/drift.ts";
+import { withMember } from "../observe/facts.ts";
+import { mountsOf } from "../observe/marked-disks.ts";
+import { acceptedOf, anyProcess, markerText, readMarker, type MemberMarker } from "../observe/member-marker.ts";
+import { questionFor } from "../observe/question.ts";
+import { putText } from "./put-text.ts";
+import type { World } from "../../world/world.ts";
+import type { StepBase, StepContext, StepKind } from "./step.ts";
 
 /**
  * Write the member marker: a file outside the data folder that records that this member has had data. If the disk is

@@ -1,6 +1,6 @@
-import { withMember } from "../observe/facts.js";
-import type { StepBase, StepKind } from "./step.js";
-import { filesIn, writable } from "./needs.js";
+import { withMember } from "../observe/facts.ts";
+import type { StepBase, StepKind } from "./step.ts";
+import { filesIn, writable } from "./needs.ts";
 
 /** Rename data that is in the way. Planned only for members that the operator names; nothing is deleted. */
 export interface MoveAside extends StepBase<"move-aside"> {

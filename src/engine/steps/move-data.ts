@@ -1,9 +1,9 @@
-import { clientUnitsOf } from "../../cluster-file/clients/listed-client.js";
-import { withMember } from "../observe/facts.js";
-import { installing, withUnit } from "./install-unit.js";
-import { filesIn, machine, trust, writable } from "./needs.js";
-import { relocate, relocated, relocationText, type Relocating } from "./relocation.js";
-import type { StepBase, StepKind } from "./step.js";
+import { clientUnitsOf } from "../../cluster-file/clients/listed-client.ts";
+import { withMember } from "../observe/facts.ts";
+import { installing, withUnit } from "./install-unit.ts";
+import { filesIn, machine, trust, writable } from "./needs.ts";
+import { relocate, relocated, relocationText, type Relocating } from "./relocation.ts";
+import type { StepBase, StepKind } from "./step.ts";
 
 /**
  * Move the data of a member that does not run, or give it to another user, and install the unit that fits it. For a

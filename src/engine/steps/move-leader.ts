@@ -1,7 +1,7 @@
-import { withFindings, withMember } from "../observe/facts.js";
-import { isHealthy } from "../observe/quorum.js";
-import { entryAt, leaderOf } from "./ask-cluster.js";
-import type { StepBase, RequestKind } from "./step.js";
+import { withFindings, withMember } from "../observe/facts.ts";
+import { isHealthy } from "../observe/quorum.ts";
+import { entryAt, leaderOf } from "./ask-cluster.ts";
+import type { StepBase, RequestKind } from "./step.ts";
 
 /** Transfer leadership, which clients do not notice. Losing the leader instead would cause an election. */
 export interface MoveLeader extends StepBase<"move-leader"> {

@@ -1,9 +1,9 @@
 /** What a restore and a recovery do alike with the data that they have made. */
-import type { Host, HostAction, Owner } from "../../adapters/host/host.js";
-import type { NewData, SalvagedFile } from "../../data/salvage/order.js";
-import type { Facts } from "../observe/facts.js";
-import type { Refusal, StepContext } from "./step.js";
-import { putText, type TextFile } from "./put-text.js";
+import type { Host, HostAction, Owner } from "../../adapters/host/host.ts";
+import type { NewData, SalvagedFile } from "../../data/salvage/order.ts";
+import type { Facts } from "../observe/facts.ts";
+import type { Refusal, StepContext } from "./step.ts";
+import { putText, type TextFile } from "./put-text.ts";
 
 export interface Staging extends Owner {
   readonly member: string;

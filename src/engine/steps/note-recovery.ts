@@ -1,9 +1,9 @@
-import { recordText } from "../../base/files/record-format.js";
-import type { Owner } from "../../adapters/host/host.js";
-import { withMember } from "../observe/facts.js";
-import { progressOf, type Phase, type RecoveryRecord } from "../observe/recovery-record.js";
-import { putText } from "./put-text.js";
-import type { StepBase, StepKind } from "./step.js";
+import { recordText } from "../../base/files/record-format.ts";
+import type { Owner } from "../../adapters/host/host.ts";
+import { withMember } from "../observe/facts.ts";
+import { progressOf, type Phase, type RecoveryRecord } from "../observe/recovery-record.ts";
+import { putText } from "./put-text.ts";
+import type { StepBase, StepKind } from "./step.ts";
 
 /** Record on a host how far the recovery has come. Other changes are refused until it is done. */
 export interface NoteRecovery extends StepBase<"note-recovery">, Owner {

@@ -1,11 +1,11 @@
-import { recordText } from "../../base/files/record-format.js";
-import type { HostAction, Owner } from "../../adapters/host/host.js";
-import { withMember, type Facts } from "../observe/facts.js";
-import { progressOf } from "../observe/restore-facts.js";
-import type { PhasedRecord } from "../observe/restore-record.js";
-import { putText } from "./put-text.js";
-import { keepOld, type Keeping } from "./restore-kept.js";
-import type { StepBase, StepKind } from "./step.js";
+import { recordText } from "../../base/files/record-format.ts";
+import type { HostAction, Owner } from "../../adapters/host/host.ts";
+import { withMember, type Facts } from "../observe/facts.ts";
+import { progressOf } from "../observe/restore-facts.ts";
+import type { PhasedRecord } from "../observe/restore-record.ts";
+import { putText } from "./put-text.ts";
+import { keepOld, type Keeping } from "./restore-kept.ts";
+import type { StepBase, StepKind } from "./step.ts";
 
 /** The record of a restore, and its file on a host. */
 export interface RecordFile extends Owner {

@@ -1,10 +1,10 @@
 import { hostname } from "node:os";
-import type { HostAction, HostObservation, Owner } from "../../adapters/host/host.js";
-import { userName } from "../../base/files/user-name.js";
-import { withFindings, withMember } from "../observe/facts.js";
-import { stopsOn, stopsText, type LastStart, type StopRecord } from "../observe/stop-record.js";
-import { putText } from "./put-text.js";
-import type { StepBase, StepKind } from "./step.js";
+import type { HostAction, HostObservation, Owner } from "../../adapters/host/host.ts";
+import { userName } from "../../base/files/user-name.ts";
+import { withFindings, withMember } from "../observe/facts.ts";
+import { stopsOn, stopsText, type LastStart, type StopRecord } from "../observe/stop-record.ts";
+import { putText } from "./put-text.ts";
+import type { StepBase, StepKind } from "./step.ts";
 
 export interface StopsFile extends Owner {
   readonly path: string;

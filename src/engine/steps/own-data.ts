@@ -2,10 +2,10 @@
  * A volume that etcd's user cannot write is not locked, since the lock would lie on it. Only the plan with this step
  * goes without a lock, and it moves no data.
  */
-import type { HostAction } from "../../adapters/host/host.js";
-import { withMember } from "../observe/facts.js";
-import type { StepBase, StepKind } from "./step.js";
-import { writable } from "./needs.js";
+import type { HostAction } from "../../adapters/host/host.ts";
+import { withMember } from "../observe/facts.ts";
+import type { StepBase, StepKind } from "./step.ts";
+import { writable } from "./needs.ts";
 
 type Owning = Extract<HostAction, { do: "own-data" }>;
 

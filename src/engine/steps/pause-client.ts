@@ -1,7 +1,7 @@
-import { clientNamed } from "../../cluster-file/clients/listed-client.js";
-import { withClient } from "../observe/clients/client-facts.js";
-import { listedClientsOf } from "../observe/clients/observe-client.js";
-import type { ClientStepBase, StepKind } from "./step.js";
+import { clientNamed } from "../../cluster-file/clients/listed-client.ts";
+import { withClient } from "../observe/clients/client-facts.ts";
+import { listedClientsOf } from "../observe/clients/observe-client.ts";
+import type { ClientStepBase, StepKind } from "./step.ts";
 
 /** Stop a listed API server for a restore, so that it keeps no cache of other data. */
 export type PauseClient = ClientStepBase<"pause-client">;

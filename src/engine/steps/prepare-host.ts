@@ -1,7 +1,7 @@
-import type { OwnedPath } from "../../adapters/host/host.js";
-import { withMember } from "../observe/facts.js";
-import type { StepBase, StepKind } from "./step.js";
-import { filesIn, machine, writable } from "./needs.js";
+import type { OwnedPath } from "../../adapters/host/host.ts";
+import { withMember } from "../observe/facts.ts";
+import type { StepBase, StepKind } from "./step.ts";
+import { filesIn, machine, writable } from "./needs.ts";
 
 /** Create the service's user, and the folders for all other files. */
 export interface PrepareHost extends StepBase<"prepare-host"> {

@@ -1,8 +1,8 @@
-import { invariant } from "../../base/errors/errors.js";
-import { digestOf } from "../../base/files/digest.js";
-import { memberNamed } from "../../cluster-file/spec.js";
-import { withMember } from "../observe/facts.js";
-import type { StepBase, StepKind } from "./step.js";
+import { invariant } from "../../base/errors/errors.ts";
+import { digestOf } from "../../base/files/digest.ts";
+import { memberNamed } from "../../cluster-file/spec.ts";
+import { withMember } from "../observe/facts.ts";
+import type { StepBase, StepKind } from "./step.ts";
 
 /** Put the control plane's files of a backup on a host, and let kubeadm make it a node whose pods stay stopped. */
 export interface PrepareNode extends StepBase<"prepare-node"> {

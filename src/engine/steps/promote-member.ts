@@ -1,8 +1,8 @@
-import { withMember } from "../observe/facts.js";
-import { isHealthy } from "../observe/quorum.js";
-import { callDeadline, changeCluster, entryAt } from "./ask-cluster.js";
-import { putNotes, titleWithNotes, type WithNotes } from "./put-notes.js";
-import type { StepBase, StepKind } from "./step.js";
+import { withMember } from "../observe/facts.ts";
+import { isHealthy } from "../observe/quorum.ts";
+import { callDeadline, changeCluster, entryAt } from "./ask-cluster.ts";
+import { putNotes, titleWithNotes, type WithNotes } from "./put-notes.ts";
+import type { StepBase, StepKind } from "./step.ts";
 
 /** Promote a learner to a voter, once it has caught up with the other members. */
 export interface PromoteMember extends StepBase<"promote-member">, WithNotes {

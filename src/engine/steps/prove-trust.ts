@@ -1,8 +1,8 @@
-import { QuorateError } from "../../base/errors/errors.js";
-import { withoutConnection } from "../observe/connections.js";
-import { withFindings } from "../observe/facts.js";
-import type { Listener } from "../../adapters/pki/authority.js";
-import type { StepBase, StepKind } from "./step.js";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { withoutConnection } from "../observe/connections.ts";
+import { withFindings } from "../observe/facts.ts";
+import type { Listener } from "../../adapters/pki/authority.ts";
+import type { StepBase, StepKind } from "./step.ts";
 
 /**
  * Verify TLS before anything depends on it: quorate performs a handshake with every listener, and checks that the

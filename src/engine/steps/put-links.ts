@@ -1,6 +1,6 @@
-import type { HostAction } from "../../adapters/host/host.js";
-import { withMember } from "../observe/facts.js";
-import type { StepBase, StepKind } from "./step.js";
+import type { HostAction } from "../../adapters/host/host.ts";
+import { withMember } from "../observe/facts.ts";
+import type { StepBase, StepKind } from "./step.ts";
 
 export interface LinkChange {
   readonly path: string;

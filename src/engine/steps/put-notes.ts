@@ -1,11 +1,11 @@
 /** Makes a start script's notes agree with the data that lies in a member's directory now. */
-import type { HostAction } from "../../adapters/host/host.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import { memberNamed } from "../../cluster-file/spec.js";
-import type { ScriptNote } from "../../cluster-file/start-script.js";
-import { questionFor } from "../observe/question.js";
-import { textOfNote } from "../observe/script-notes.js";
-import type { StepContext } from "./step.js";
+import type { HostAction } from "../../adapters/host/host.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { memberNamed } from "../../cluster-file/spec.ts";
+import type { ScriptNote } from "../../cluster-file/start-script.ts";
+import { questionFor } from "../observe/question.ts";
+import { textOfNote } from "../observe/script-notes.ts";
+import type { StepContext } from "./step.ts";
 
 export interface WithNotes {
   readonly member: string;

@@ -1,6 +1,6 @@
-import { grantText, parseGrant, type Grant } from "../../cluster-file/grant.js";
-import { authAt, authIn, needsQuorum, onAccess, withAuth } from "./ask-auth.js";
-import type { StepBase, StepKind } from "./step.js";
+import { grantText, parseGrant, type Grant } from "../../cluster-file/grant.ts";
+import { authAt, authIn, needsQuorum, onAccess, withAuth } from "./ask-auth.ts";
+import type { StepBase, StepKind } from "./step.ts";
 
 /**
  * Create a role, or change it to exactly these permissions. Permissions that it keeps are not interrupted, except

@@ -1,5 +1,5 @@
-import type { HostAction, OwnedPath } from "../../adapters/host/host.js";
-import { sha256Of } from "../../base/files/digest.js";
+import type { HostAction, OwnedPath } from "../../adapters/host/host.ts";
+import { sha256Of } from "../../base/files/digest.ts";
 
 export interface TextFile extends OwnedPath {
   readonly text: string;

@@ -1,8 +1,8 @@
-import { byHand, quorate } from "../../base/errors/advice.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import type { Hidden } from "../../adapters/pki/passwords.js";
-import { authAt, authIn, needsQuorum, onAccess, withAuth, type AskedAuth } from "./ask-auth.js";
-import type { StepBase, StepContext, StepKind } from "./step.js";
+import { byHand, quorate } from "../../base/errors/advice.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import type { Hidden } from "../../adapters/pki/passwords.ts";
+import { authAt, authIn, needsQuorum, onAccess, withAuth, type AskedAuth } from "./ask-auth.ts";
+import type { StepBase, StepContext, StepKind } from "./step.ts";
 
 /** Create or change a user: its roles, and the password that its source has when the step runs. */
 export interface PutUser extends StepBase<"put-user"> {

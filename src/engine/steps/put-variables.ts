@@ -1,9 +1,9 @@
 /** Writes the files of a unit's secret variables. A step has only their paths, and the values come from the spec. */
 import { dirname } from "node:path";
-import type { HostAction, Owner } from "../../adapters/host/host.js";
-import type { Spec } from "../../cluster-file/spec.js";
-import { assignmentOf, type VariableFile } from "../observe/secret-variables.js";
-import { putText } from "./put-text.js";
+import type { HostAction, Owner } from "../../adapters/host/host.ts";
+import type { Spec } from "../../cluster-file/spec.ts";
+import { assignmentOf, type VariableFile } from "../observe/secret-variables.ts";
+import { putText } from "./put-text.ts";
 
 export interface WithVariables {
   /** Absent when the unit reads none. */

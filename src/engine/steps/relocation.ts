@@ -4,19 +4,19 @@
  * run discards the copy. After it, a later run finishes the move, whatever the cluster file says by then.
  */
 import { join, relative } from "node:path";
-import { markerPath } from "../../adapters/host/host.js";
-import type { HostAction, OwnedPath, Owner, Reachable } from "../../adapters/host/host.js";
-import { byHand, onlyIf, quorate, repeating } from "../../base/errors/advice.js";
-import { invariant, QuorateError } from "../../base/errors/errors.js";
-import { memberNamed } from "../../cluster-file/spec.js";
-import { isWithin, movingParts, snapOf, walOf, type DataLayout, type DataPart } from "../observe/data-layout.js";
-import { withMember, type Facts } from "../observe/facts.js";
-import { heldUnit, releasedUnit, type KeptDirectory, type MoveRecord } from "../observe/held-unit.js";
-import { mountsOf } from "../observe/marked-disks.js";
-import { markerText, readMarker, type MemberMarker } from "../observe/member-marker.js";
-import type { UnitFile } from "./install-unit.js";
-import { putText } from "./put-text.js";
-import type { StepContext } from "./step.js";
+import { markerPath } from "../../adapters/host/host.ts";
+import type { HostAction, OwnedPath, Owner, Reachable } from "../../adapters/host/host.ts";
+import { byHand, onlyIf, quorate, repeating } from "../../base/errors/advice.ts";
+import { invariant, QuorateError } from "../../base/errors/errors.ts";
+import { memberNamed } from "../../cluster-file/spec.ts";
+import { isWithin, movingParts, snapOf, walOf, type DataLayout, type DataPart } from "../observe/data-layout.ts";
+import { withMember, type Facts } from "../observe/facts.ts";
+import { heldUnit, releasedUnit, type KeptDirectory, type MoveRecord } from "../observe/held-unit.ts";
+import { mountsOf } from "../observe/marked-disks.ts";
+import { markerText, readMarker, type MemberMarker } from "../observe/member-marker.ts";
+import type { UnitFile } from "./install-unit.ts";
+import { putText } from "./put-text.ts";
+import type { StepContext } from "./step.ts";
 
 export interface Relocation {
   /** Equal to `to` when only the owner changes. */

@@ -1,8 +1,8 @@
-import { withMember } from "../observe/facts.js";
-import { bringBack, returnable } from "./drop-ins.js";
-import { unlinking } from "./put-links.js";
-import type { StepBase, StepKind } from "./step.js";
-import { writable } from "./needs.js";
+import { withMember } from "../observe/facts.ts";
+import { bringBack, returnable } from "./drop-ins.ts";
+import { unlinking } from "./put-links.ts";
+import type { StepBase, StepKind } from "./step.ts";
+import { writable } from "./needs.ts";
 
 /** Remove a member from its host, with its unit and data, also those of an adopted one. Only `quorate destroy` plans it. */
 export interface RemoveFiles extends StepBase<"remove-files"> {

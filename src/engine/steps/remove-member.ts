@@ -1,8 +1,8 @@
-import type { ListedMember } from "../../adapters/etcd/cluster.js";
-import { withMember, type Facts } from "../observe/facts.js";
-import { canRemove, formatQuorum, reliableQuorum, without } from "../observe/quorum.js";
-import { callDeadline, changeCluster, entryAt } from "./ask-cluster.js";
-import type { RequestContext, RequestKind, StepBase } from "./step.js";
+import type { ListedMember } from "../../adapters/etcd/cluster.ts";
+import { withMember, type Facts } from "../observe/facts.ts";
+import { canRemove, formatQuorum, reliableQuorum, without } from "../observe/quorum.ts";
+import { callDeadline, changeCluster, entryAt } from "./ask-cluster.ts";
+import type { RequestContext, RequestKind, StepBase } from "./step.ts";
 
 /** Remove a member from the cluster. It can never return with this member ID; its process exits. */
 export interface RemoveMember extends StepBase<"remove-member"> {

@@ -1,15 +1,15 @@
-import { QuorateError } from "../../base/errors/errors.js";
+import { QuorateError } from "../../base/errors/errors.ts";
 import { dirname } from "node:path";
-import { markerPath, type Host, type HostAction, type HostObservation } from "../../adapters/host/host.js";
-import { withMember } from "../observe/facts.js";
-import type { LogPlace, RaftLog } from "../../adapters/etcd/wal/raft-log.js";
-import { noteRecovery, type NoteRecovery } from "./note-recovery.js";
-import { isInPlace } from "../observe/in-place.js";
-import { putText } from "./put-text.js";
-import type { StepBase, StepKind } from "./step.js";
-import { exchangeGuard } from "./new-data.js";
-import { filesIn, writable } from "./needs.js";
-import { logEndOn, logFrom } from "../recovery/host-log.js";
+import { markerPath, type Host, type HostAction, type HostObservation } from "../../adapters/host/host.ts";
+import { withMember } from "../observe/facts.ts";
+import type { LogPlace, RaftLog } from "../../adapters/etcd/wal/raft-log.ts";
+import { noteRecovery, type NoteRecovery } from "./note-recovery.ts";
+import { isInPlace } from "../observe/in-place.ts";
+import { putText } from "./put-text.ts";
+import type { StepBase, StepKind } from "./step.ts";
+import { exchangeGuard } from "./new-data.ts";
+import { filesIn, writable } from "./needs.ts";
+import { logEndOn, logFrom } from "../recovery/host-log.ts";
 
 /**
  * Make a stopped member a cluster of one, by moving its data aside and the tried copy in. etcd is never started with

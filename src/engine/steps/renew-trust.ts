@@ -1,11 +1,11 @@
 import { join } from "node:path";
-import type { HostAction, Owner } from "../../adapters/host/host.js";
-import { withMember } from "../observe/facts.js";
-import { liveSet, questionFor, trustPaths } from "../observe/question.js";
-import { putText } from "./put-text.js";
-import { memberNamed } from "../../cluster-file/spec.js";
-import type { StepBase, StepContext, StepKind } from "./step.js";
-import { filesIn, trust } from "./needs.js";
+import type { HostAction, Owner } from "../../adapters/host/host.ts";
+import { withMember } from "../observe/facts.ts";
+import { liveSet, questionFor, trustPaths } from "../observe/question.ts";
+import { putText } from "./put-text.ts";
+import { memberNamed } from "../../cluster-file/spec.ts";
+import type { StepBase, StepContext, StepKind } from "./step.ts";
+import { filesIn, trust } from "./needs.ts";
 
 /**
  * Issue new certificates for the keys that the member has, and replace each file by a rename. etcd reads certificate

@@ -1,9 +1,9 @@
-import { namesText } from "../../base/errors/advice.js";
-import { clientNamed } from "../../cluster-file/clients/listed-client.js";
-import { deliverToClient } from "./deliver-to-client.js";
-import type { StepKind } from "./step.js";
-import { flagEdits, partsOf, withUpdate, type ClientUpdate } from "./update-client.js";
-import { longestStartMs } from "../observe/clients/observe-client.js";
+import { namesText } from "../../base/errors/advice.ts";
+import { clientNamed } from "../../cluster-file/clients/listed-client.ts";
+import { deliverToClient } from "./deliver-to-client.ts";
+import type { StepKind } from "./step.ts";
+import { flagEdits, partsOf, withUpdate, type ClientUpdate } from "./update-client.ts";
+import { longestStartMs } from "../observe/clients/observe-client.ts";
 
 /** Update a listed client and restart it, in one step, since kubelet restarts a pod as soon as its manifest changes. */
 export interface RestartClient extends ClientUpdate {

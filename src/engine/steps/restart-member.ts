@@ -1,18 +1,18 @@
 import { dirname, join } from "node:path";
-import type { HostAction, HostObservation } from "../../adapters/host/host.js";
-import { silent, withFindings, withMember, type Facts } from "../observe/facts.js";
-import { digestOf } from "../../base/files/digest.js";
-import { configIn } from "../observe/unit-command.js";
-import { installing, withUnit, type UnitFile } from "./install-unit.js";
-import { putText } from "./put-text.js";
-import { relocate, relocated, relocationText, type Relocation } from "./relocation.js";
-import { withReadyApiServer } from "./start-control-plane.js";
-import type { StepBase, StepKind } from "./step.js";
-import { clientUnitsOf } from "../../cluster-file/clients/listed-client.js";
-import type { Spec } from "../../cluster-file/spec.js";
-import { filesIn, machine, room, trust, type StepNeed } from "./needs.js";
-import { refusalToSpare } from "./spare-guard.js";
-import { variableFilesIn, variablesFolder } from "../observe/secret-variables.js";
+import type { HostAction, HostObservation } from "../../adapters/host/host.ts";
+import { silent, withFindings, withMember, type Facts } from "../observe/facts.ts";
+import { digestOf } from "../../base/files/digest.ts";
+import { configIn } from "../observe/unit-command.ts";
+import { installing, withUnit, type UnitFile } from "./install-unit.ts";
+import { putText } from "./put-text.ts";
+import { relocate, relocated, relocationText, type Relocation } from "./relocation.ts";
+import { withReadyApiServer } from "./start-control-plane.ts";
+import type { StepBase, StepKind } from "./step.ts";
+import { clientUnitsOf } from "../../cluster-file/clients/listed-client.ts";
+import type { Spec } from "../../cluster-file/spec.ts";
+import { filesIn, machine, room, trust, type StepNeed } from "./needs.ts";
+import { refusalToSpare } from "./spare-guard.ts";
+import { variableFilesIn, variablesFolder } from "../observe/secret-variables.ts";
 
 /** How the member ran before the restart. */
 export interface Before {

@@ -1,17 +1,17 @@
 /** Keeps on a host what undoing a restore needs besides the old data. */
-import { memberNamed, type MemberSpec, type Spec } from "../../cluster-file/spec.js";
-import { wasFound } from "../../cluster-file/target.js";
-import { recordText } from "../../base/files/record-format.js";
-import { markerPath, type HostAction, type Owner, type Reachable } from "../../adapters/host/host.js";
-import { isInPlace } from "../observe/in-place.js";
-import { readMarker } from "../observe/member-marker.js";
-import { dataFolders, questionFor, trustPaths } from "../observe/question.js";
-import { recoveryPath } from "../observe/recovery-record.js";
-import { readKept, type Kept, type KeptFile } from "../observe/restore-kept.js";
-import { keptPath, type RestoreRecord } from "../observe/restore-record.js";
-import { configIn } from "../observe/unit-command.js";
-import { putText } from "./put-text.js";
-import type { StepContext } from "./step.js";
+import { memberNamed, type MemberSpec, type Spec } from "../../cluster-file/spec.ts";
+import { wasFound } from "../../cluster-file/target.ts";
+import { recordText } from "../../base/files/record-format.ts";
+import { markerPath, type HostAction, type Owner, type Reachable } from "../../adapters/host/host.ts";
+import { isInPlace } from "../observe/in-place.ts";
+import { readMarker } from "../observe/member-marker.ts";
+import { dataFolders, questionFor, trustPaths } from "../observe/question.ts";
+import { recoveryPath } from "../observe/recovery-record.ts";
+import { readKept, type Kept, type KeptFile } from "../observe/restore-kept.ts";
+import { keptPath, type RestoreRecord } from "../observe/restore-record.ts";
+import { configIn } from "../observe/unit-command.ts";
+import { putText } from "./put-text.ts";
+import type { StepContext } from "./step.ts";
 
 export interface Keeping extends Pick<Kept, "folders" | "ran" | "served"> {
   /** The host records an unfinished restore, which is given up for this one. */

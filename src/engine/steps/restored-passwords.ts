@@ -1,7 +1,7 @@
-import type { Spec } from "../../cluster-file/spec.js";
-import { asEtcdError, type Member } from "../../adapters/etcd/cluster.js";
-import type { Hidden } from "../../adapters/pki/passwords.js";
-import type { World } from "../../world/world.js";
+import type { Spec } from "../../cluster-file/spec.ts";
+import { asEtcdError, type Member } from "../../adapters/etcd/cluster.ts";
+import type { Hidden } from "../../adapters/pki/passwords.ts";
+import type { World } from "../../world/world.ts";
 
 const deadlineMs = 30_000;
 /** Each login costs the member one round of bcrypt, about 60 ms of one core. */

@@ -1,15 +1,15 @@
-import { silent, withMember } from "../observe/facts.js";
-import { markerPath, type HostAction } from "../../adapters/host/host.js";
-import { logCondition } from "../../adapters/host/places/systemd/unit-lines.js";
-import { bringBack, returnable } from "./drop-ins.js";
-import { vacatedBy } from "./move-aside.js";
-import { unlinking } from "./put-links.js";
-import type { StepBase, StepContext, StepKind } from "./step.js";
-import { clientUnitsOf } from "../../cluster-file/clients/listed-client.js";
-import { notice } from "../../base/files/notice.js";
-import { putText } from "./put-text.js";
-import { filesIn, writable } from "./needs.js";
-import { variablesFolder } from "../observe/secret-variables.js";
+import { silent, withMember } from "../observe/facts.ts";
+import { markerPath, type HostAction } from "../../adapters/host/host.ts";
+import { logCondition } from "../../adapters/host/places/systemd/unit-lines.ts";
+import { bringBack, returnable } from "./drop-ins.ts";
+import { vacatedBy } from "./move-aside.ts";
+import { unlinking } from "./put-links.ts";
+import type { StepBase, StepContext, StepKind } from "./step.ts";
+import { clientUnitsOf } from "../../cluster-file/clients/listed-client.ts";
+import { notice } from "../../base/files/notice.ts";
+import { putText } from "./put-text.ts";
+import { filesIn, writable } from "./needs.ts";
+import { variablesFolder } from "../observe/secret-variables.ts";
 
 /**
  * Clean up the host of a removed member: stop and disable its unit, delete the keys that quorate has installed, and keep

@@ -1,15 +1,15 @@
-import { memberNamed } from "../../cluster-file/spec.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import type { HostAction } from "../../adapters/host/host.js";
-import { platformOfCluster } from "../../platforms/of-cluster.js";
-import { withMember } from "../observe/facts.js";
-import { readKept, type Kept, type KeptFile } from "../observe/restore-kept.js";
-import { keptPath, stagedPath } from "../observe/restore-record.js";
-import { bringBack } from "./drop-ins.js";
-import { putRecord, withPhase, type RecordFile } from "./note-restore.js";
-import { putText } from "./put-text.js";
-import type { StepBase, StepKind } from "./step.js";
-import { filesIn, writable } from "./needs.js";
+import { memberNamed } from "../../cluster-file/spec.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import type { HostAction } from "../../adapters/host/host.ts";
+import { platformOfCluster } from "../../platforms/of-cluster.ts";
+import { withMember } from "../observe/facts.ts";
+import { readKept, type Kept, type KeptFile } from "../observe/restore-kept.ts";
+import { keptPath, stagedPath } from "../observe/restore-record.ts";
+import { bringBack } from "./drop-ins.ts";
+import { putRecord, withPhase, type RecordFile } from "./note-restore.ts";
+import { putText } from "./put-text.ts";
+import type { StepBase, StepKind } from "./step.ts";
+import { filesIn, writable } from "./needs.ts";
 
 /** Undo a restore on one host: its old data, unit, marker and certificates return. The new data is kept beside them. */
 export interface ReturnData extends StepBase<"return-data">, RecordFile {

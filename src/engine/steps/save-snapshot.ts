@@ -1,5 +1,5 @@
-import { failsAs } from "./ask-cluster.js";
-import type { RequestKind, StepBase } from "./step.js";
+import { failsAs } from "./ask-cluster.ts";
+import type { RequestKind, StepBase } from "./step.ts";
 
 /** Save the whole database on the operator's machine before a change that cannot be undone in another way. */
 export interface SaveSnapshot extends StepBase<"save-snapshot"> {

@@ -1,11 +1,11 @@
 import { posix } from "node:path";
-import type { HostAction } from "../../adapters/host/host.js";
-import type { Spec } from "../../cluster-file/spec.js";
-import { withFindings } from "../observe/facts.js";
-import { dataOf, guardFault, type FaultStep } from "./fault.js";
-import type { MoveAside } from "./move-aside.js";
-import type { RestartMember } from "./restart-member.js";
-import type { FaultActions, StepKind } from "./step.js";
+import type { HostAction } from "../../adapters/host/host.ts";
+import type { Spec } from "../../cluster-file/spec.ts";
+import { withFindings } from "../observe/facts.ts";
+import { dataOf, guardFault, type FaultStep } from "./fault.ts";
+import type { MoveAside } from "./move-aside.ts";
+import type { RestartMember } from "./restart-member.ts";
+import type { FaultActions, StepKind } from "./step.ts";
 
 /**
  * Before a drill stops a member: its host puts it back by itself, unless the drill keeps postponing that. The drill

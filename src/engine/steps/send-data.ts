@@ -1,7 +1,7 @@
-import { withMember } from "../observe/facts.js";
-import type { StepBase, StepKind } from "./step.js";
-import { stage, type Staging } from "./new-data.js";
-import { filesIn, room } from "./needs.js";
+import { withMember } from "../observe/facts.ts";
+import type { StepBase, StepKind } from "./step.ts";
+import { stage, type Staging } from "./new-data.ts";
+import { filesIn, room } from "./needs.ts";
 
 /** Put restored data that was made on this machine beside a member's own. */
 export interface SendData extends StepBase<"send-data">, Staging {}

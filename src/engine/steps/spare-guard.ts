@@ -1,7 +1,7 @@
 /** The guard of the steps that take one member away from a cluster that has to go on serving. */
-import type { Facts } from "../observe/facts.js";
-import { byMetricsAlone, canSpare, isHealthy, isVoter } from "../observe/quorum.js";
-import type { Refusal } from "./step.js";
+import type { Facts } from "../observe/facts.ts";
+import { byMetricsAlone, canSpare, isHealthy, isVoter } from "../observe/quorum.ts";
+import type { Refusal } from "./step.ts";
 
 /** @param meanwhile completes "while MEMBER", such as "restarts" */
 export function refusalToSpare(now: Facts, member: string, meanwhile: string): Refusal | undefined {

@@ -1,7 +1,7 @@
-import { QuorateError } from "../../base/errors/errors.js";
-import type { HostObservation } from "../../adapters/host/host.js";
-import { withMember, type Facts } from "../observe/facts.js";
-import type { StepBase, StepKind } from "./step.js";
+import { QuorateError } from "../../base/errors/errors.ts";
+import type { HostObservation } from "../../adapters/host/host.ts";
+import { withMember, type Facts } from "../observe/facts.ts";
+import type { StepBase, StepKind } from "./step.ts";
 
 /** Start those pods of a node's control plane that are stopped or keep failing. */
 export interface StartControlPlane extends StepBase<"start-control-plane"> {

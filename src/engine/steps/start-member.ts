@@ -1,10 +1,10 @@
-import { canServe, runningQuorum } from "../observe/quorum.js";
-import { withMember, type MemberFacts } from "../observe/facts.js";
-import { giveFirstLog } from "./first-log.js";
-import { putNotes, titleWithNotes, type WithNotes } from "./put-notes.js";
-import { putText, type TextFile } from "./put-text.js";
-import type { StepBase, StepKind } from "./step.js";
-import { filesIn, machine, peerName, room } from "./needs.js";
+import { canServe, runningQuorum } from "../observe/quorum.ts";
+import { withMember, type MemberFacts } from "../observe/facts.ts";
+import { giveFirstLog } from "./first-log.ts";
+import { putNotes, titleWithNotes, type WithNotes } from "./put-notes.ts";
+import { putText, type TextFile } from "./put-text.ts";
+import type { StepBase, StepKind } from "./step.ts";
+import { filesIn, machine, peerName, room } from "./needs.ts";
 
 /** Start the member's process. It serves only when a quorum of voters runs, so no step waits for readiness. */
 export interface StartMember extends StepBase<"start-member">, WithNotes {

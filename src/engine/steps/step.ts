@@ -2,16 +2,16 @@
  * The step contract. A kind of step defines when it may run, the facts afterwards, and how it is done. The dry run, the
  * checks "already done?" and "has it worked?", and the proof that a plan converges all follow from `effect`.
  */
-import type { Connection } from "../../cluster-file/connection.js";
-import type { Disturbance, HostAction, HostObservation, HostPart, PeerTraffic } from "../../adapters/host/host.js";
-import type { Facts } from "../observe/facts.js";
-import type { Spec } from "../../cluster-file/spec.js";
-import type { RunWorld } from "../../world/upkeep-world.js";
-import type { World } from "../../world/world.js";
-import type { ErrorCode, QuorateError } from "../../base/errors/errors.js";
-import type { RestartWithUnit } from "./restart-member.js";
-import type { LaterAuth, NewData } from "../../data/salvage/order.js";
-import type { StepNeed } from "./needs.js";
+import type { Connection } from "../../cluster-file/connection.ts";
+import type { Disturbance, HostAction, HostObservation, HostPart, PeerTraffic } from "../../adapters/host/host.ts";
+import type { Facts } from "../observe/facts.ts";
+import type { Spec } from "../../cluster-file/spec.ts";
+import type { RunWorld } from "../../world/upkeep-world.ts";
+import type { World } from "../../world/world.ts";
+import type { ErrorCode, QuorateError } from "../../base/errors/errors.ts";
+import type { RestartWithUnit } from "./restart-member.ts";
+import type { LaterAuth, NewData } from "../../data/salvage/order.ts";
+import type { StepNeed } from "./needs.ts";
 
 export type Risk =
   /** Invisible to a running member. */

@@ -1,5 +1,5 @@
-import { withMember } from "../observe/facts.js";
-import type { StepBase, StepKind } from "./step.js";
+import { withMember } from "../observe/facts.ts";
+import type { StepBase, StepKind } from "./step.ts";
 
 /** Stop the API server, the controller manager and the scheduler of a node, so that they keep no cache of other data. */
 export type StopControlPlane = StepBase<"stop-control-plane">;

@@ -1,6 +1,6 @@
-import { silent, withMember } from "../observe/facts.js";
-import type { StepBase, StepKind } from "./step.js";
-import { clientUnitsOf } from "../../cluster-file/clients/listed-client.js";
+import { silent, withMember } from "../observe/facts.ts";
+import type { StepBase, StepKind } from "./step.ts";
+import { clientUnitsOf } from "../../cluster-file/clients/listed-client.ts";
 
 /** Stop the process: SIGTERM, a grace period in which a leader transfers leadership, then SIGKILL. The data stays. */
 export interface StopMember extends StepBase<"stop-member"> {

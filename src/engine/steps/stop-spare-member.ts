@@ -1,6 +1,6 @@
-import { refusalToSpare } from "./spare-guard.js";
-import type { StepBase, StepKind } from "./step.js";
-import { stopMember, type StopMember } from "./stop-member.js";
+import { refusalToSpare } from "./spare-guard.ts";
+import type { StepBase, StepKind } from "./step.ts";
+import { stopMember, type StopMember } from "./stop-member.ts";
 
 /** Stop one member of a cluster that has to go on serving. What stops with it starts with its next start. */
 export interface StopSpareMember extends StepBase<"stop-spare-member"> {

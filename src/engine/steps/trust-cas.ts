@@ -1,11 +1,11 @@
 import { join } from "node:path";
-import type { Owner } from "../../adapters/host/host.js";
-import { withMember } from "../observe/facts.js";
-import { liveSet } from "../observe/question.js";
-import { includesAll, joinCas } from "../observe/trusted-cas.js";
-import { putText } from "./put-text.js";
-import type { StepBase, StepKind } from "./step.js";
-import { filesIn, trust } from "./needs.js";
+import type { Owner } from "../../adapters/host/host.ts";
+import { withMember } from "../observe/facts.ts";
+import { liveSet } from "../observe/question.ts";
+import { includesAll, joinCas } from "../observe/trusted-cas.ts";
+import { putText } from "./put-text.ts";
+import type { StepBase, StepKind } from "./step.ts";
+import { filesIn, trust } from "./needs.ts";
 
 /** Replace the member's file of trusted CAs. A process reads the file when it starts, so nothing changes until then. */
 export interface TrustCas extends StepBase<"trust-cas">, Owner {

@@ -1,18 +1,18 @@
-import { memberNamed, type MemberSpec } from "../../cluster-file/spec.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import { again, byHand, joined } from "../../base/errors/advice.js";
-import type { Remedy } from "../../base/errors/remedy.js";
-import type { HostAction, OwnedPath, Owner, Reachable } from "../../adapters/host/host.js";
-import { failureIn } from "../diagnosis/etcd-failure.js";
-import { withFindings } from "../observe/facts.js";
-import { howToName, namesIn, observePeerRoutes, type Peer, type PeerRoute } from "../observe/peer-routes.js";
-import { installTrust, type InstallTrust } from "./install-trust.js";
-import { putText, type TextFile } from "./put-text.js";
-import { renewTrust, type RenewTrust } from "./renew-trust.js";
-import type { StepBase, StepContext, StepKind } from "./step.js";
-import { trustCas, type TrustCas } from "./trust-cas.js";
-import { settingOf } from "../observe/member-start.js";
-import { putVariables, type WithVariables } from "./put-variables.js";
+import { memberNamed, type MemberSpec } from "../../cluster-file/spec.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { again, byHand, joined } from "../../base/errors/advice.ts";
+import type { Remedy } from "../../base/errors/remedy.ts";
+import type { HostAction, OwnedPath, Owner, Reachable } from "../../adapters/host/host.ts";
+import { failureIn } from "../diagnosis/etcd-failure.ts";
+import { withFindings } from "../observe/facts.ts";
+import { howToName, namesIn, observePeerRoutes, type Peer, type PeerRoute } from "../observe/peer-routes.ts";
+import { installTrust, type InstallTrust } from "./install-trust.ts";
+import { putText, type TextFile } from "./put-text.ts";
+import { renewTrust, type RenewTrust } from "./renew-trust.ts";
+import type { StepBase, StepContext, StepKind } from "./step.ts";
+import { trustCas, type TrustCas } from "./trust-cas.ts";
+import { settingOf } from "../observe/member-start.ts";
+import { putVariables, type WithVariables } from "./put-variables.ts";
 
 export type TrustStep = InstallTrust | RenewTrust | TrustCas;
 

@@ -1,17 +1,17 @@
-import { namesText } from "../../base/errors/advice.js";
-import { digestOf } from "../../base/files/digest.js";
-import type { ClientPaths } from "../../cluster-file/clients/listed-client.js";
+import { namesText } from "../../base/errors/advice.ts";
+import { digestOf } from "../../base/files/digest.ts";
+import type { ClientPaths } from "../../cluster-file/clients/listed-client.ts";
 import {
   noCa,
   noCredentials,
   withClient,
   type ClientUse,
   type DeliveredFiles,
-} from "../observe/clients/client-facts.js";
-import { apiServerValues, type EtcdFlags } from "../observe/clients/etcd-flags.js";
-import type { Facts } from "../observe/facts.js";
-import { deliverToClient } from "./deliver-to-client.js";
-import type { ClientStepBase, StepKind, TextEdit } from "./step.js";
+} from "../observe/clients/client-facts.ts";
+import { apiServerValues, type EtcdFlags } from "../observe/clients/etcd-flags.ts";
+import type { Facts } from "../observe/facts.ts";
+import { deliverToClient } from "./deliver-to-client.ts";
+import type { ClientStepBase, StepKind, TextEdit } from "./step.ts";
 
 /** Deliver the export to a listed client, point its manifest at it, and restart the client where it must. */
 export interface UpdateClient extends ClientStepBase<"update-client"> {

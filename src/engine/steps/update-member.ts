@@ -1,7 +1,7 @@
-import { withMember } from "../observe/facts.js";
-import { callDeadline, changeCluster, entryAt } from "./ask-cluster.js";
-import type { StepBase, StepKind } from "./step.js";
-import { peerName } from "./needs.js";
+import { withMember } from "../observe/facts.ts";
+import { callDeadline, changeCluster, entryAt } from "./ask-cluster.ts";
+import type { StepBase, StepKind } from "./step.ts";
+import { peerName } from "./needs.ts";
 
 /** Change a member's peer URL in the member list. It keeps its identity and its data. */
 export interface UpdateMember extends StepBase<"update-member"> {

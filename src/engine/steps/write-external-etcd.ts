@@ -1,17 +1,17 @@
-import { QuorateError } from "../../base/errors/errors.js";
-import { clientNamed } from "../../cluster-file/clients/listed-client.js";
-import { tlsParts, type EtcdFlags } from "../observe/clients/etcd-flags.js";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { clientNamed } from "../../cluster-file/clients/listed-client.ts";
+import { tlsParts, type EtcdFlags } from "../observe/clients/etcd-flags.ts";
 import {
   externalEtcdIn,
   externalKeys,
   kubeadmConfigMap,
   readClusterConfiguration,
   withExternalEtcd,
-} from "../observe/clients/external-etcd.js";
-import { listedClientsOf, longestStartMs } from "../observe/clients/observe-client.js";
-import { equal } from "../observe/facts.js";
-import { putText } from "./put-text.js";
-import type { ClientStepBase, StepContext, StepKind } from "./step.js";
+} from "../observe/clients/external-etcd.ts";
+import { listedClientsOf, longestStartMs } from "../observe/clients/observe-client.ts";
+import { equal } from "../observe/facts.ts";
+import { putText } from "./put-text.ts";
+import type { ClientStepBase, StepContext, StepKind } from "./step.ts";
 
 /** Write `etcd.external` in kubeadm's ConfigMap, so that an upgrade or a new node does not bring old settings back. */
 export interface WriteExternalEtcd extends ClientStepBase<"write-external-etcd"> {

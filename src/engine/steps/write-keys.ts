@@ -1,8 +1,8 @@
-import { namesText } from "../../base/errors/advice.js";
-import { count } from "../../base/errors/count.js";
-import { invariant } from "../../base/errors/errors.js";
-import { canAgree } from "../observe/quorum.js";
-import type { StepBase, RequestKind } from "./step.js";
+import { namesText } from "../../base/errors/advice.ts";
+import { count } from "../../base/errors/count.ts";
+import { invariant } from "../../base/errors/errors.ts";
+import { canAgree } from "../observe/quorum.ts";
+import type { StepBase, RequestKind } from "./step.ts";
 
 /** What a plan and the journal contain of keys that are written. */
 export interface KeySummary {

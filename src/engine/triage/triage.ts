@@ -2,9 +2,9 @@
  * The one choice of a repair, for doctor, `recover`, the page and healing. They differ only in how much they have read
  * of the members. Why a member is in its state, and what a person must do first, is for the judges to say. Pure.
  */
-import { isSuccessorOf } from "../../cluster-file/replaced-member.js";
-import { quorumOf } from "../observe/quorum.js";
-import type { MemberState, TriagedMember, Wreck } from "./wreck.js";
+import { isSuccessorOf } from "../../cluster-file/replaced-member.ts";
+import { quorumOf } from "../observe/quorum.ts";
+import type { MemberState, TriagedMember, Wreck } from "./wreck.ts";
 
 export type Triage =
   | { readonly kind: "nothing" }

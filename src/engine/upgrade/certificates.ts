@@ -1,12 +1,12 @@
 /** The findings about certificates. Where real peers have tried a file, their result wins over the rules. */
-import { byHand, namesText } from "../../base/errors/advice.js";
-import type { Remedy } from "../../base/errors/remedy.js";
-import { lineOf } from "../../base/versions/versions.js";
-import type { CertificateFault, PeerTrial } from "../../data/upgrade/member-tls.js";
-import { memberAt, type Site } from "../../platforms/site.js";
-import { known, line, say } from "../../platforms/words.js";
-import type { Draft, SeenUpgrade } from "./check.js";
-import { shownTarget } from "./target.js";
+import { byHand, namesText } from "../../base/errors/advice.ts";
+import type { Remedy } from "../../base/errors/remedy.ts";
+import { lineOf } from "../../base/versions/versions.ts";
+import type { CertificateFault, PeerTrial } from "../../data/upgrade/member-tls.ts";
+import { memberAt, type Site } from "../../platforms/site.ts";
+import { known, line, say } from "../../platforms/words.ts";
+import type { Draft, SeenUpgrade } from "./check.ts";
+import { shownTarget } from "./target.ts";
 
 const id = "certificate-rejected";
 

@@ -1,11 +1,11 @@
 /** A change of settings in the spelling that each member has them in: flags, variables or a configuration file. */
-import { namesText } from "../../base/errors/advice.js";
-import type { Remedy } from "../../base/errors/remedy.js";
-import { settingKind } from "../../cluster-file/flags/kinds.js";
-import { variableOf } from "../../cluster-file/flags/lines.js";
-import { parseDuration } from "../../cluster-file/quantities.js";
-import type { SeenMember, Setting } from "./check.js";
-import { namesOf } from "./target.js";
+import { namesText } from "../../base/errors/advice.ts";
+import type { Remedy } from "../../base/errors/remedy.ts";
+import { settingKind } from "../../cluster-file/flags/kinds.ts";
+import { variableOf } from "../../cluster-file/flags/lines.ts";
+import { parseDuration } from "../../cluster-file/quantities.ts";
+import type { SeenMember, Setting } from "./check.ts";
+import { namesOf } from "./target.ts";
 
 /** By name without dashes: the new value, or undefined to remove the setting. */
 export type Change = Readonly<Record<string, string | undefined>>;

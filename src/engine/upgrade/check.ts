@@ -1,10 +1,10 @@
 /** Whether an upgrade will work: what was seen of the members, and the answer. Types only. */
-import type { ListedMember } from "../../adapters/etcd/cluster.js";
-import type { Instructions, Remedy } from "../../base/errors/remedy.js";
-import type { StoredDatabase, StoredLog, TrialOutcome } from "../../data/upgrade/member-data.js";
-import type { SeenCertificates } from "../../data/upgrade/member-tls.js";
-import type { Diagnosis } from "../diagnosis/diagnosis.js";
-import type { Flag, Source } from "../observe/flags.js";
+import type { ListedMember } from "../../adapters/etcd/cluster.ts";
+import type { Instructions, Remedy } from "../../base/errors/remedy.ts";
+import type { StoredDatabase, StoredLog, TrialOutcome } from "../../data/upgrade/member-data.ts";
+import type { SeenCertificates } from "../../data/upgrade/member-tls.ts";
+import type { Diagnosis } from "../diagnosis/diagnosis.ts";
+import type { Flag, Source } from "../observe/flags.ts";
 
 export interface Setting extends Pick<Flag, "isMistyped" | "isBlank"> {
   readonly value: string;

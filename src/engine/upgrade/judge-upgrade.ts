@@ -2,18 +2,18 @@
  * What was seen → the verdict on an upgrade, with each remedy in the words of the platform. It uses the tables with
  * which an upgrade is planned: the hazards of versions, and their flags. Pure.
  */
-import { instructionsFor } from "../../platforms/instructions.js";
-import type { Site } from "../../platforms/site.js";
-import { certificateFindings } from "./certificates.js";
-import type { CheckedMember, Draft, SeenMember, SeenUpgrade, UpgradeCheck, UpgradeFinding } from "./check.js";
-import { stateFindings, storedMemberFindings } from "./members.js";
-import { restartObstacles, uncomparedData } from "./restart.js";
-import { settingFindings } from "./settings.js";
-import { shownTarget } from "./target.js";
-import { trialFindings } from "./trials.js";
-import { unseenFindings } from "./unseen.js";
-import { v2Findings } from "./v2.js";
-import { skippedMinor, versionFindings } from "./versions.js";
+import { instructionsFor } from "../../platforms/instructions.ts";
+import type { Site } from "../../platforms/site.ts";
+import { certificateFindings } from "./certificates.ts";
+import type { CheckedMember, Draft, SeenMember, SeenUpgrade, UpgradeCheck, UpgradeFinding } from "./check.ts";
+import { stateFindings, storedMemberFindings } from "./members.ts";
+import { restartObstacles, uncomparedData } from "./restart.ts";
+import { settingFindings } from "./settings.ts";
+import { shownTarget } from "./target.ts";
+import { trialFindings } from "./trials.ts";
+import { unseenFindings } from "./unseen.ts";
+import { v2Findings } from "./v2.ts";
+import { skippedMinor, versionFindings } from "./versions.ts";
 
 export function judgeUpgrade(seen: SeenUpgrade, site: Site): UpgradeCheck {
   const drafts = draftsOf(seen, site);

@@ -1,12 +1,12 @@
 /** The state of the cluster, and the members that each database has. */
-import type { ListedMember } from "../../adapters/etcd/cluster.js";
-import { byHand, etcdctl, quorate } from "../../base/errors/advice.js";
-import type { Remedy } from "../../base/errors/remedy.js";
-import type { Site } from "../../platforms/site.js";
-import { say } from "../../platforms/words.js";
-import { mismatchesOf, mismatchText, type MemberMismatch } from "../observe/stored-members.js";
-import type { Draft, SeenMember, SeenUpgrade } from "./check.js";
-import { leaving, namesOf } from "./target.js";
+import type { ListedMember } from "../../adapters/etcd/cluster.ts";
+import { byHand, etcdctl, quorate } from "../../base/errors/advice.ts";
+import type { Remedy } from "../../base/errors/remedy.ts";
+import type { Site } from "../../platforms/site.ts";
+import { say } from "../../platforms/words.ts";
+import { mismatchesOf, mismatchText, type MemberMismatch } from "../observe/stored-members.ts";
+import type { Draft, SeenMember, SeenUpgrade } from "./check.ts";
+import { leaving, namesOf } from "./target.ts";
 
 const seeDoctor = [byHand`repair that first; ${quorate("doctor")} says how`];
 

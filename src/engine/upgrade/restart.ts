@@ -1,9 +1,9 @@
 /** An upgrade restarts every member, so whatever doctor's judges hold against a restart stands in its way. */
-import { byHand, quorate } from "../../base/errors/advice.js";
-import type { Diagnosis } from "../diagnosis/diagnosis.js";
-import type { Finding } from "../diagnosis/finding.js";
-import { isOutage } from "../diagnosis/rank.js";
-import type { Draft, SeenUpgrade, UpgradeFinding } from "./check.js";
+import { byHand, quorate } from "../../base/errors/advice.ts";
+import type { Diagnosis } from "../diagnosis/diagnosis.ts";
+import type { Finding } from "../diagnosis/finding.ts";
+import { isOutage } from "../diagnosis/rank.ts";
+import type { Draft, SeenUpgrade, UpgradeFinding } from "./check.ts";
 
 /** No judge that matters here needs rates, so the metrics are sampled only briefly. */
 export const restartExamination = { sampleMs: 200, hashesAnySize: true } as const;

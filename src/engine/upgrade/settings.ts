@@ -1,14 +1,14 @@
 /** What the new version makes of a member's settings, by the table with which quorate translates its own. */
-import { namesText } from "../../base/errors/advice.js";
-import { compareVersions, lineOf } from "../../base/versions/versions.js";
-import { settingValue } from "../../cluster-file/flags/kinds.js";
-import { everyFlag, flagsOf } from "../../cluster-file/flags/lines.js";
-import { settingsFor } from "../../cluster-file/flags/translate.js";
-import { trialFlags } from "../../cluster-file/flags/trial-flags.js";
-import { readGates, writeGates, gatesOf } from "../../cluster-file/flags/gates.js";
-import { changeSettings, settingText, type Change } from "./change-settings.js";
-import type { Draft, MemberSettings, SeenMember, SeenUpgrade, Setting } from "./check.js";
-import { namesOf, versionOf } from "./target.js";
+import { namesText } from "../../base/errors/advice.ts";
+import { compareVersions, lineOf } from "../../base/versions/versions.ts";
+import { settingValue } from "../../cluster-file/flags/kinds.ts";
+import { everyFlag, flagsOf } from "../../cluster-file/flags/lines.ts";
+import { settingsFor } from "../../cluster-file/flags/translate.ts";
+import { trialFlags } from "../../cluster-file/flags/trial-flags.ts";
+import { readGates, writeGates, gatesOf } from "../../cluster-file/flags/gates.ts";
+import { changeSettings, settingText, type Change } from "./change-settings.ts";
+import type { Draft, MemberSettings, SeenMember, SeenUpgrade, Setting } from "./check.ts";
+import { namesOf, versionOf } from "./target.ts";
 
 /**
  * ignored: etcd starts without it, and so behaves differently. unsafely-ignored: that decides who may connect.

@@ -1,9 +1,9 @@
 /** The version that a check is for, and the members that it concerns. */
-import { QuorateError } from "../../base/errors/errors.js";
-import { newestKnownLine } from "../../base/versions/known-versions.js";
-import { lineAfter } from "../../base/versions/hops.js";
-import { isExactVersion, lineOf, minorsApart, withoutTagPrefix } from "../../base/versions/versions.js";
-import type { SeenMember, SeenUpgrade } from "./check.js";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { newestKnownLine } from "../../base/versions/known-versions.ts";
+import { lineAfter } from "../../base/versions/hops.ts";
+import { isExactVersion, lineOf, minorsApart, withoutTagPrefix } from "../../base/versions/versions.ts";
+import type { SeenMember, SeenUpgrade } from "./check.ts";
 
 /** @returns an exact version or a minor version @throws QuorateError E_RELEASE_VERSION */
 export function askedVersion(text: string): string {

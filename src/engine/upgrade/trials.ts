@@ -1,8 +1,8 @@
 /** What the start of the new version has shown that no rule has found. */
-import { byHand, namesText } from "../../base/errors/advice.js";
-import { withFreshLog } from "./change-settings.js";
-import type { Draft, SeenMember, SeenUpgrade } from "./check.js";
-import { expectedMembers } from "./members.js";
+import { byHand, namesText } from "../../base/errors/advice.ts";
+import { withFreshLog } from "./change-settings.ts";
+import type { Draft, SeenMember, SeenUpgrade } from "./check.ts";
+import { expectedMembers } from "./members.ts";
 
 /** Findings about the data. A trial fails on them too, and shows the next fault only when they are gone. */
 const ofData = ["v2-content", "v2-api", "v2-requests", "stored-members", "old-log-entries-3.7", "downgrade-open"];

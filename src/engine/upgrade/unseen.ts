@@ -1,9 +1,9 @@
 /** What a check has not seen, and the access that would show it. Without all of it, no upgrade is called ready. */
-import { byHand, namesText, quorate } from "../../base/errors/advice.js";
-import { newestKnownLine } from "../../base/versions/known-versions.js";
-import { isExactVersion, minorsApart } from "../../base/versions/versions.js";
-import { userFlags } from "../diagnosis/evidence/access.js";
-import type { Draft, Lack, SeenMember, SeenUpgrade } from "./check.js";
+import { byHand, namesText, quorate } from "../../base/errors/advice.ts";
+import { newestKnownLine } from "../../base/versions/known-versions.ts";
+import { isExactVersion, minorsApart } from "../../base/versions/versions.ts";
+import { userFlags } from "../diagnosis/evidence/access.ts";
+import type { Draft, Lack, SeenMember, SeenUpgrade } from "./check.ts";
 
 const atItsPlace = [
   byHand`name the members' hosts with --ssh, their pods with --kube or their containers with --container, or run this on a member's host`,

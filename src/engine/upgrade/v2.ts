@@ -1,12 +1,12 @@
 /** The v2 API, which ends with 3.5: its clients, its keys and users, and its requests in the WAL. */
-import { hasStoredContent, type V2Content } from "../../adapters/etcd/wal/v2-content.js";
-import { byHand, namesText, quorate } from "../../base/errors/advice.js";
-import type { Command, Remedy } from "../../base/errors/remedy.js";
-import { settingsFor } from "../../cluster-file/flags/translate.js";
-import { joinedWord, known, line, say } from "../../platforms/words.js";
-import { changeSettings, withFreshLog, type Change } from "./change-settings.js";
-import type { Draft, SeenMember, SeenUpgrade } from "./check.js";
-import { leaving, namesOf } from "./target.js";
+import { hasStoredContent, type V2Content } from "../../adapters/etcd/wal/v2-content.ts";
+import { byHand, namesText, quorate } from "../../base/errors/advice.ts";
+import type { Command, Remedy } from "../../base/errors/remedy.ts";
+import { settingsFor } from "../../cluster-file/flags/translate.ts";
+import { joinedWord, known, line, say } from "../../platforms/words.ts";
+import { changeSettings, withFreshLog, type Change } from "./change-settings.ts";
+import type { Draft, SeenMember, SeenUpgrade } from "./check.ts";
+import { leaving, namesOf } from "./target.ts";
 
 const mostNames = 5;
 

@@ -1,12 +1,12 @@
 /** The table of hazards, applied to each member's version and to the new one. */
-import { byHand, etcdctl, quorate, unlessKept, withFile, withoutFile } from "../../base/errors/advice.js";
-import type { Remedy } from "../../base/errors/remedy.js";
-import { hazardNamed, hazardsOf, isNeverWritten, type Hazard } from "../../base/versions/hazards.js";
-import { lineAfter } from "../../base/versions/hops.js";
-import { compareVersions, lineOf, minorsApart, oldestFirst } from "../../base/versions/versions.js";
-import { withFreshLog } from "./change-settings.js";
-import type { Draft, SeenMember, SeenUpgrade } from "./check.js";
-import { namesOf, shownTarget, versionOf } from "./target.js";
+import { byHand, etcdctl, quorate, unlessKept, withFile, withoutFile } from "../../base/errors/advice.ts";
+import type { Remedy } from "../../base/errors/remedy.ts";
+import { hazardNamed, hazardsOf, isNeverWritten, type Hazard } from "../../base/versions/hazards.ts";
+import { lineAfter } from "../../base/versions/hops.ts";
+import { compareVersions, lineOf, minorsApart, oldestFirst } from "../../base/versions/versions.ts";
+import { withFreshLog } from "./change-settings.ts";
+import type { Draft, SeenMember, SeenUpgrade } from "./check.ts";
+import { namesOf, shownTarget, versionOf } from "./target.ts";
 
 /** An upgrade that skips a minor version is not looked at any further. */
 export function skippedMinor({ members, to }: SeenUpgrade): Draft | undefined {

@@ -1,27 +1,27 @@
 /**
  * Adopt the cluster as it is: observe it through the file that describes it, and write a member marker on every host.
  */
-import { apply, type Report } from "../../engine/apply/apply.js";
-import type { Listener } from "../../engine/apply/events.js";
-import { refused, type Plan, type Problem } from "../../engine/plan/plan.js";
-import type { Reachable } from "../../adapters/host/host.js";
-import type { Formed } from "../../adapters/records/ledger.js";
-import type { MemberSpec, Spec } from "../../cluster-file/spec.js";
-import type { Expectation } from "../../engine/conformance/expectation.js";
-import { plannedClusterId } from "../../engine/observe/facts-of.js";
-import { configIn } from "../../engine/observe/unit-command.js";
-import { platformKeeps } from "../../platforms/of-cluster.js";
-import { expectationOf, survey, planOf, type Survey } from "../run/survey/survey.js";
-import type { World } from "../../world/world.js";
-import { planAgain } from "../run/plan-again.js";
-import { quorum, formatQuorum } from "../../engine/observe/quorum.js";
-import type { Facts } from "../../engine/observe/facts.js";
-import { anyProcess, readMarker } from "../../engine/observe/member-marker.js";
-import { reachableHost } from "../../engine/observe/observation.js";
-import { desiredOf, stateOwnerOf } from "../../engine/plan/desired.js";
-import { effectOf } from "../../engine/steps/kinds.js";
-import { ofThisUnit } from "../../engine/steps/drop-ins.js";
-import type { MarkMember } from "../../engine/steps/mark-member.js";
+import { apply, type Report } from "../../engine/apply/apply.ts";
+import type { Listener } from "../../engine/apply/events.ts";
+import { refused, type Plan, type Problem } from "../../engine/plan/plan.ts";
+import type { Reachable } from "../../adapters/host/host.ts";
+import type { Formed } from "../../adapters/records/ledger.ts";
+import type { MemberSpec, Spec } from "../../cluster-file/spec.ts";
+import type { Expectation } from "../../engine/conformance/expectation.ts";
+import { plannedClusterId } from "../../engine/observe/facts-of.ts";
+import { configIn } from "../../engine/observe/unit-command.ts";
+import { platformKeeps } from "../../platforms/of-cluster.ts";
+import { expectationOf, survey, planOf, type Survey } from "../run/survey/survey.ts";
+import type { World } from "../../world/world.ts";
+import { planAgain } from "../run/plan-again.ts";
+import { quorum, formatQuorum } from "../../engine/observe/quorum.ts";
+import type { Facts } from "../../engine/observe/facts.ts";
+import { anyProcess, readMarker } from "../../engine/observe/member-marker.ts";
+import { reachableHost } from "../../engine/observe/observation.ts";
+import { desiredOf, stateOwnerOf } from "../../engine/plan/desired.ts";
+import { effectOf } from "../../engine/steps/kinds.ts";
+import { ofThisUnit } from "../../engine/steps/drop-ins.ts";
+import type { MarkMember } from "../../engine/steps/mark-member.ts";
 
 export interface AdoptRequest {
   /** What the operator typed, for the lock and the journal. */

@@ -1,18 +1,18 @@
 /** `quorate adopt`: reads a cluster that quorate did not create, describes it in a cluster file, and takes it over. */
 import { existsSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
-import { QuorateError } from "../../base/errors/errors.js";
-import { repeating } from "../../base/errors/advice.js";
-import { createFile, demandNoFile } from "../../cluster-file/write-file.js";
-import { askAt } from "../../engine/observe/settings/routes.js";
-import { clientCredentialsOf } from "../connect/discovery/member-certificates.js";
-import { targetsOf, type Target } from "../connect/discovery/target.js";
-import type { FoundHere } from "../connect/here/find-here.js";
-import { adoptMembers, type AdoptRequest } from "./adopt-members.js";
-import { adoptionOf } from "./adoption.js";
-import { inspectCluster, type InspectionRequest } from "./inspect-cluster.js";
-import { readOwnTrust, type TrustFiles } from "./own-trust.js";
-import type { Adoption } from "./report-types.js";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { repeating } from "../../base/errors/advice.ts";
+import { createFile, demandNoFile } from "../../cluster-file/write-file.ts";
+import { askAt } from "../../engine/observe/settings/routes.ts";
+import { clientCredentialsOf } from "../connect/discovery/member-certificates.ts";
+import { targetsOf, type Target } from "../connect/discovery/target.ts";
+import type { FoundHere } from "../connect/here/find-here.ts";
+import { adoptMembers, type AdoptRequest } from "./adopt-members.ts";
+import { adoptionOf } from "./adoption.ts";
+import { inspectCluster, type InspectionRequest } from "./inspect-cluster.ts";
+import { readOwnTrust, type TrustFiles } from "./own-trust.ts";
+import type { Adoption } from "./report-types.ts";
 
 export interface AdoptOptions
   extends Partial<TrustFiles>, Pick<InspectionRequest, "gone" | "ssh" | "reading" | "open" | "warn"> {
@@ -60,7 +60,7 @@ export async function takeOver(
 
 /** @throws QuorateError E_USAGE, E_ADOPT_NONE, E_ADOPT_SEVERAL, E_NOT_ROOT */
 async function onlyMemberHere(unit: string | undefined): Promise<FoundHere> {
-  const { memberHere, membersHere } = await import("../connect/here/search.js");
+  const { memberHere, membersHere } = await import("../connect/here/search.ts");
   const found = unit === undefined ? await membersHere() : [await memberHere(unit)];
   const [here, another] = found;
   if (here === undefined)

@@ -1,15 +1,15 @@
 /** Asks a member that was found on a host. One that does not answer is a finding, and no error. */
-import { EtcdError, ifEtcdFails, type Member } from "../../adapters/etcd/cluster.js";
-import type { Host } from "../../adapters/host/host.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import { again, byHand } from "../../base/errors/advice.js";
-import { endpointAfter } from "../../engine/observe/failed-request.js";
-import type { World } from "../../world/world.js";
-import { nameOf, type AskedMember, type DiscoveredMember } from "../connect/discovery/discovered-member.js";
-import { readBinaryVersion, readNextVersion } from "../connect/discovery/read-host.js";
-import { trustNeeded, type OwnTrust } from "./trust.js";
-import { urlText } from "../../engine/observe/settings/urls.js";
-import { askAt } from "../../engine/observe/settings/routes.js";
+import { EtcdError, ifEtcdFails, type Member } from "../../adapters/etcd/cluster.ts";
+import type { Host } from "../../adapters/host/host.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { again, byHand } from "../../base/errors/advice.ts";
+import { endpointAfter } from "../../engine/observe/failed-request.ts";
+import type { World } from "../../world/world.ts";
+import { nameOf, type AskedMember, type DiscoveredMember } from "../connect/discovery/discovered-member.ts";
+import { readBinaryVersion, readNextVersion } from "../connect/discovery/read-host.ts";
+import { trustNeeded, type OwnTrust } from "./trust.ts";
+import { urlText } from "../../engine/observe/settings/urls.ts";
+import { askAt } from "../../engine/observe/settings/routes.ts";
 
 /** Timeout of each request to a member, in milliseconds. */
 const deadline = 5_000;

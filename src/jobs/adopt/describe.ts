@@ -1,9 +1,9 @@
 /** Running members → the cluster file that describes them. Pure. */
 import { posix } from "node:path";
-import { QuorateError } from "../../base/errors/errors.js";
-import type { Problem } from "../../engine/plan/plan.js";
-import type { Draft, DraftMember } from "../../cluster-file/draft.js";
-import { isAnyAddress, isLoopback } from "../../cluster-file/address.js";
+import { QuorateError } from "../../base/errors/errors.ts";
+import type { Problem } from "../../engine/plan/plan.ts";
+import type { Draft, DraftMember } from "../../cluster-file/draft.ts";
+import { isAnyAddress, isLoopback } from "../../cluster-file/address.ts";
 import {
   dataFolderOf,
   nameOf,
@@ -11,17 +11,17 @@ import {
   valueOf,
   walFolderOf,
   type InspectedMember,
-} from "../connect/discovery/discovered-member.js";
-import { leafPathOf } from "../connect/discovery/member-certificates.js";
-import { goneMember } from "./gone-member.js";
-import { entryOf, unread } from "./member-list.js";
-import { settingsOf } from "./settings.js";
-import { trustOf, type OwnTrust } from "./trust.js";
-import { dialable, metricsUrlsOf, urlsIn, urlText } from "../../engine/observe/settings/urls.js";
-import type { Url } from "../../cluster-file/resolve/endpoint.js";
-import { isFreeVariable } from "../../cluster-file/rules/names.js";
-import { refusalOf } from "../../base/versions/hazards.js";
-import { compareVersions, isExactVersion } from "../../base/versions/versions.js";
+} from "../connect/discovery/discovered-member.ts";
+import { leafPathOf } from "../connect/discovery/member-certificates.ts";
+import { goneMember } from "./gone-member.ts";
+import { entryOf, unread } from "./member-list.ts";
+import { settingsOf } from "./settings.ts";
+import { trustOf, type OwnTrust } from "./trust.ts";
+import { dialable, metricsUrlsOf, urlsIn, urlText } from "../../engine/observe/settings/urls.ts";
+import type { Url } from "../../cluster-file/resolve/endpoint.ts";
+import { isFreeVariable } from "../../cluster-file/rules/names.ts";
+import { refusalOf } from "../../base/versions/hazards.ts";
+import { compareVersions, isExactVersion } from "../../base/versions/versions.ts";
 
 export interface Describing {
   readonly name: string;

@@ -1,11 +1,11 @@
 /** Compares a member's current flags with those in quorate's unit, which the first change will apply as well. Pure. */
-import { etcdArguments } from "../../engine/plan/etcd-arguments.js";
-import { settingValue } from "../../cluster-file/flags/kinds.js";
-import type { Spec } from "../../cluster-file/spec.js";
-import { lineOf } from "../../base/versions/versions.js";
-import { isDefault } from "../../engine/observe/defaults.js";
-import { commandLineFlags } from "../../engine/observe/flags.js";
-import { nameOf, valueOf, type InspectedMember } from "../connect/discovery/discovered-member.js";
+import { etcdArguments } from "../../engine/plan/etcd-arguments.ts";
+import { settingValue } from "../../cluster-file/flags/kinds.ts";
+import type { Spec } from "../../cluster-file/spec.ts";
+import { lineOf } from "../../base/versions/versions.ts";
+import { isDefault } from "../../engine/observe/defaults.ts";
+import { commandLineFlags } from "../../engine/observe/flags.ts";
+import { nameOf, valueOf, type InspectedMember } from "../connect/discovery/discovered-member.ts";
 
 export interface Difference {
   readonly flag: string;

@@ -1,9 +1,9 @@
 /** Describes a member whose host was not read: by its entry in the member list, and otherwise like another. Pure. */
-import type { ListedMember } from "../../adapters/etcd/cluster.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import type { DraftMember } from "../../cluster-file/draft.js";
-import { listedName } from "./member-list.js";
-import { dialable, urlsIn } from "../../engine/observe/settings/urls.js";
+import type { ListedMember } from "../../adapters/etcd/cluster.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import type { DraftMember } from "../../cluster-file/draft.ts";
+import { listedName } from "./member-list.ts";
+import { dialable, urlsIn } from "../../engine/observe/settings/urls.ts";
 
 /** @param model a member whose host was read @throws QuorateError E_ADOPT_LAYOUT */
 export function goneMember(entry: ListedMember, model: DraftMember | undefined): DraftMember {

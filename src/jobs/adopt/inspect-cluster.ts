@@ -1,15 +1,15 @@
 /** Reads a cluster that quorate did not create: the named hosts, then those of other members. Changes nothing. */
-import type { ListedMember } from "../../adapters/etcd/cluster.js";
-import { adviceWord } from "../../base/errors/advice.js";
-import { QuorateError, QuorateErrors } from "../../base/errors/errors.js";
-import { inWorkFolder } from "../../base/files/work-folder.js";
-import type { Draft, DraftMember } from "../../cluster-file/draft.js";
-import { fileContextOf, type ReadOptions } from "../../cluster-file/file-context.js";
-import { resolveSpec } from "../../cluster-file/resolve/resolve.js";
-import { memberNamed, type Spec } from "../../cluster-file/spec.js";
-import { MemberFiles } from "../../data/salvage/member-files.js";
-import { askAt } from "../../engine/observe/settings/routes.js";
-import type { World } from "../../world/world.js";
+import type { ListedMember } from "../../adapters/etcd/cluster.ts";
+import { adviceWord } from "../../base/errors/advice.ts";
+import { QuorateError, QuorateErrors } from "../../base/errors/errors.ts";
+import { inWorkFolder } from "../../base/files/work-folder.ts";
+import type { Draft, DraftMember } from "../../cluster-file/draft.ts";
+import { fileContextOf, type ReadOptions } from "../../cluster-file/file-context.ts";
+import { resolveSpec } from "../../cluster-file/resolve/resolve.ts";
+import { memberNamed, type Spec } from "../../cluster-file/spec.ts";
+import { MemberFiles } from "../../data/salvage/member-files.ts";
+import { askAt } from "../../engine/observe/settings/routes.ts";
+import type { World } from "../../world/world.ts";
 import {
   dataFolderOf,
   nameOf,
@@ -17,15 +17,15 @@ import {
   type AskedMember,
   type DiscoveredMember,
   type InspectedMember,
-} from "../connect/discovery/discovered-member.js";
-import { kubeadmCertificates, podRefusal, stillWorks } from "../connect/discovery/pods.js";
-import { readListOnDisk } from "../connect/discovery/read-disk.js";
-import { readHost } from "../connect/discovery/read-host.js";
-import type { Target } from "../connect/discovery/target.js";
-import { askMember } from "./ask-member.js";
-import { areKubeadms, withoutFounders } from "./kubeadm.js";
-import { addressOf, listedName, listingOf, unread } from "./member-list.js";
-import { suppliedFiles, type OwnTrust } from "./trust.js";
+} from "../connect/discovery/discovered-member.ts";
+import { kubeadmCertificates, podRefusal, stillWorks } from "../connect/discovery/pods.ts";
+import { readListOnDisk } from "../connect/discovery/read-disk.ts";
+import { readHost } from "../connect/discovery/read-host.ts";
+import type { Target } from "../connect/discovery/target.ts";
+import { askMember } from "./ask-member.ts";
+import { areKubeadms, withoutFounders } from "./kubeadm.ts";
+import { addressOf, listedName, listingOf, unread } from "./member-list.ts";
+import { suppliedFiles, type OwnTrust } from "./trust.ts";
 
 export interface InspectionRequest {
   readonly name: string;

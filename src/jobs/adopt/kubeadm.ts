@@ -1,22 +1,22 @@
 /** The adoption of kubeadm's static pods. The cluster file has only the nodes and their paths. Pure. */
-import { memberIdOf } from "../../adapters/etcd/identity.js";
-import type { Draft, DraftMember } from "../../cluster-file/draft.js";
-import { wasBroughtIn } from "../../data/lineage/compare.js";
-import { identityInStatus } from "../../data/lineage/identity.js";
-import { kubeadmPaths } from "../../cluster-file/kubeadm.js";
-import { secondManifest } from "../../engine/plan/kubeadm/hazards.js";
-import type { Problem } from "../../engine/plan/plan.js";
-import { dataPathsOf, memberOf, type Describing } from "./describe.js";
+import { memberIdOf } from "../../adapters/etcd/identity.ts";
+import type { Draft, DraftMember } from "../../cluster-file/draft.ts";
+import { wasBroughtIn } from "../../data/lineage/compare.ts";
+import { identityInStatus } from "../../data/lineage/identity.ts";
+import { kubeadmPaths } from "../../cluster-file/kubeadm.ts";
+import { secondManifest } from "../../engine/plan/kubeadm/hazards.ts";
+import type { Problem } from "../../engine/plan/plan.ts";
+import { dataPathsOf, memberOf, type Describing } from "./describe.ts";
 import {
   dataFolderOf,
   nameOf,
   valueOf,
   type AskedMember,
   type InspectedMember,
-} from "../connect/discovery/discovered-member.js";
-import { goneMember } from "./gone-member.js";
-import { unread } from "./member-list.js";
-import { kubeadmCertificates } from "../connect/discovery/pods.js";
+} from "../connect/discovery/discovered-member.ts";
+import { goneMember } from "./gone-member.ts";
+import { unread } from "./member-list.ts";
+import { kubeadmCertificates } from "../connect/discovery/pods.ts";
 
 export const areKubeadms = (members: readonly Pick<AskedMember, "node">[]): boolean =>
   members.length > 0 && members.every(({ node }) => node !== undefined);

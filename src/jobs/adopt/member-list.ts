@@ -1,17 +1,17 @@
 /** Chooses the member list, and matches hosts with its entries. Pure. */
-import type { MemberList as OfSource } from "../../cluster-file/member-list.js";
-import type { ListedMember } from "../../adapters/etcd/cluster.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import { chooseMemberList } from "../../engine/members/choose-list.js";
+import type { MemberList as OfSource } from "../../cluster-file/member-list.ts";
+import type { ListedMember } from "../../adapters/etcd/cluster.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { chooseMemberList } from "../../engine/members/choose-list.ts";
 import {
   nameOf,
   valueOf,
   type AskedMember,
   type InspectedMember,
   type MemberList,
-} from "../connect/discovery/discovered-member.js";
-import { dialable, urlsIn, urlText, usualUrls } from "../../engine/observe/settings/urls.js";
-import { initialMembers } from "../../cluster-file/flags/initial-cluster.js";
+} from "../connect/discovery/discovered-member.ts";
+import { dialable, urlsIn, urlText, usualUrls } from "../../engine/observe/settings/urls.ts";
+import { initialMembers } from "../../cluster-file/flags/initial-cluster.ts";
 
 /** The IDs that a member reports, or else those in its write-ahead log. */
 export const identityOf = ({

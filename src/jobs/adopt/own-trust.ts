@@ -1,9 +1,9 @@
 /** Reads the CA and the client certificate that the operator supplies, usually the files that etcdctl uses. */
 import { isAbsolute, relative, dirname, resolve } from "node:path";
-import { QuorateError } from "../../base/errors/errors.js";
-import { readTlsFile } from "../../adapters/pki/key-file.js";
-import { certificatesIn } from "../../adapters/pki/pem.js";
-import type { OwnTrust } from "./trust.js";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { readTlsFile } from "../../adapters/pki/key-file.ts";
+import { certificatesIn } from "../../adapters/pki/pem.ts";
+import type { OwnTrust } from "./trust.ts";
 
 /** Paths as the operator typed them. */
 export interface TrustFiles {

@@ -1,9 +1,9 @@
 /** The result of reading a cluster: the file that describes it, the audit, and the problems that prevent adoption. */
-import type { Spec } from "../../cluster-file/spec.js";
-import type { Advice } from "../../engine/diagnosis/advice/advice.js";
-import type { Problem } from "../../engine/plan/plan.js";
-import type { InspectedMember } from "../connect/discovery/discovered-member.js";
-import type { Difference } from "./differences.js";
+import type { Spec } from "../../cluster-file/spec.ts";
+import type { Advice } from "../../engine/diagnosis/advice/advice.ts";
+import type { Problem } from "../../engine/plan/plan.ts";
+import type { InspectedMember } from "../connect/discovery/discovered-member.ts";
+import type { Difference } from "./differences.ts";
 
 export interface Adoption {
   readonly members: readonly InspectedMember[];

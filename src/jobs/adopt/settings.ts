@@ -1,7 +1,7 @@
 /** Flags of running members → the settings of one cluster file, which apply to all members. Pure. */
-import { settingsIn } from "../../engine/observe/settings-in-force.js";
-import type { Problem } from "../../engine/plan/plan.js";
-import { nameOf, type DiscoveredMember } from "../connect/discovery/discovered-member.js";
+import { settingsIn } from "../../engine/observe/settings-in-force.ts";
+import type { Problem } from "../../engine/plan/plan.ts";
+import { nameOf, type DiscoveredMember } from "../connect/discovery/discovered-member.ts";
 
 /**
  * @param like the member whose settings apply to all; undefined: all members must have the same settings

@@ -1,9 +1,9 @@
 /** The `tls` part of the cluster file, from the certificates on the hosts and the operator's own files. Pure. */
 import type { X509Certificate } from "node:crypto";
-import { QuorateError } from "../../base/errors/errors.js";
-import type { DraftTls } from "../../cluster-file/draft.js";
-import { alternativeNames, commonNameOf, fingerprintsOf } from "../../adapters/pki/pem.js";
-import { nameOf, valueOf, type DiscoveredMember } from "../connect/discovery/discovered-member.js";
+import { QuorateError } from "../../base/errors/errors.ts";
+import type { DraftTls } from "../../cluster-file/draft.ts";
+import { alternativeNames, commonNameOf, fingerprintsOf } from "../../adapters/pki/pem.ts";
+import { nameOf, valueOf, type DiscoveredMember } from "../connect/discovery/discovered-member.ts";
 import {
   anchorPathOf,
   anchorsOf,
@@ -11,10 +11,10 @@ import {
   leafPathOf,
   type Role,
   roles,
-} from "../connect/discovery/member-certificates.js";
-import { dialable, urlsIn } from "../../engine/observe/settings/urls.js";
-import { isLoopback, parseCertificateName } from "../../cluster-file/address.js";
-import { isIssuedBy } from "../../base/tls/issuer.js";
+} from "../connect/discovery/member-certificates.ts";
+import { dialable, urlsIn } from "../../engine/observe/settings/urls.ts";
+import { isLoopback, parseCertificateName } from "../../cluster-file/address.ts";
+import { isIssuedBy } from "../../base/tls/issuer.ts";
 
 /** Files on the operator's machine, with the paths that the cluster file will name. */
 export interface OwnTrust {

@@ -1,8 +1,8 @@
 /** What could not be verified of a cluster that is broken, and what was used in its place. Pure. */
-import { adviceWord } from "../../base/errors/advice.js";
-import type { Problem } from "../../engine/plan/plan.js";
-import { dataFolderOf, nameOf, type InspectedMember, type MemberList } from "../connect/discovery/discovered-member.js";
-import { findEntry, listedName, unread } from "./member-list.js";
+import { adviceWord } from "../../base/errors/advice.ts";
+import type { Problem } from "../../engine/plan/plan.ts";
+import { dataFolderOf, nameOf, type InspectedMember, type MemberList } from "../connect/discovery/discovered-member.ts";
+import { findEntry, listedName, unread } from "./member-list.ts";
 
 const warning = (member: string | undefined, message: string, next?: string): Problem => ({
   code: "E_ADOPT_UNVERIFIED",

@@ -1,17 +1,17 @@
-import { within } from "../../base/time/within.js";
-import { specBehind, type Connection } from "../../cluster-file/connection.js";
-import type { Advice } from "../../engine/diagnosis/advice/advice.js";
-import { mostSevereFirst } from "../../engine/diagnosis/advice/advise.js";
-import type { IdleHealing } from "../../engine/diagnosis/advice/idle-healing.js";
-import { adviseOnRehearsals, canRehearse } from "../../engine/diagnosis/advice/rehearsals.js";
-import { platformKeeps } from "../../platforms/of-cluster.js";
-import { connectedWorld } from "../../world/connected.js";
-import type { ConnectedWorld } from "../../world/world.js";
-import type { Context } from "../connect/context.js";
-import { lastRehearsals } from "../run/last-rehearsals.js";
-import { adviceOnHealing, idleHealing } from "../status/idle-healing.js";
-import { adviceOf, adviceOfConnection } from "./collect-advice.js";
-import { storageAdvice } from "./storage-advice.js";
+import { within } from "../../base/time/within.ts";
+import { specBehind, type Connection } from "../../cluster-file/connection.ts";
+import type { Advice } from "../../engine/diagnosis/advice/advice.ts";
+import { mostSevereFirst } from "../../engine/diagnosis/advice/advise.ts";
+import type { IdleHealing } from "../../engine/diagnosis/advice/idle-healing.ts";
+import { adviseOnRehearsals, canRehearse } from "../../engine/diagnosis/advice/rehearsals.ts";
+import { platformKeeps } from "../../platforms/of-cluster.ts";
+import { connectedWorld } from "../../world/connected.ts";
+import type { ConnectedWorld } from "../../world/world.ts";
+import type { Context } from "../connect/context.ts";
+import { lastRehearsals } from "../run/last-rehearsals.ts";
+import { adviceOnHealing, idleHealing } from "../status/idle-healing.ts";
+import { adviceOf, adviceOfConnection } from "./collect-advice.ts";
+import { storageAdvice } from "./storage-advice.ts";
 
 /** Problems and risks of the cluster. Without a cluster file, a note says what was not checked. */
 export async function advise(context: Context): Promise<readonly Advice[]> {
@@ -60,7 +60,7 @@ async function rehearsalAdvice(connection: Connection, world: Needed): Promise<A
 
 /** Never rejects: vaults that cannot be read have advice of their own. */
 async function findsTestedBackup(world: Needed): Promise<boolean> {
-  const { backupState } = await import("../backup/backup-state.js");
+  const { backupState } = await import("../backup/backup-state.ts");
   const state = await backupState(world, { recent: true }).catch(() => undefined);
   return state?.proven !== undefined;
 }

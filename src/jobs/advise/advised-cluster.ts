@@ -1,16 +1,16 @@
 /** Converts an observation of quorate's own cluster to the input for advice. Pure. */
-import { flagsInForce, type Flags } from "../../engine/observe/flags.js";
-import type { HostObservation, ProcessFact, Reachable } from "../../adapters/host/host.js";
-import type { EndpointObservation, Observation } from "../../engine/observe/observation.js";
-import { trustPaths } from "../../engine/observe/question.js";
-import { desiredOf, settledSpec } from "../../engine/plan/desired.js";
-import { effectiveSettings } from "../../engine/plan/etcd-settings.js";
-import type { MemberSpec, Spec } from "../../cluster-file/spec.js";
-import type { AdvisedCluster, AdvisedMember, AdvisedUnit } from "../../engine/diagnosis/advice/input.js";
-import { advisedFiles, advisedListing, apiPart } from "../../engine/diagnosis/advice/of-members.js";
-import { freshest } from "../../engine/observe/member-list.js";
-import { supervisorOf } from "../../adapters/host/places/supervisors.js";
-import { siteOfCluster } from "../../platforms/of-cluster.js";
+import { flagsInForce, type Flags } from "../../engine/observe/flags.ts";
+import type { HostObservation, ProcessFact, Reachable } from "../../adapters/host/host.ts";
+import type { EndpointObservation, Observation } from "../../engine/observe/observation.ts";
+import { trustPaths } from "../../engine/observe/question.ts";
+import { desiredOf, settledSpec } from "../../engine/plan/desired.ts";
+import { effectiveSettings } from "../../engine/plan/etcd-settings.ts";
+import type { MemberSpec, Spec } from "../../cluster-file/spec.ts";
+import type { AdvisedCluster, AdvisedMember, AdvisedUnit } from "../../engine/diagnosis/advice/input.ts";
+import { advisedFiles, advisedListing, apiPart } from "../../engine/diagnosis/advice/of-members.ts";
+import { freshest } from "../../engine/observe/member-list.ts";
+import { supervisorOf } from "../../adapters/host/places/supervisors.ts";
+import { siteOfCluster } from "../../platforms/of-cluster.ts";
 
 const isStartCheck = /initial-corrupt-check$|^feature-gates$/;
 const day = 86_400_000;

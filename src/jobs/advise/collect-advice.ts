@@ -1,37 +1,37 @@
 /** Observe a cluster and report its problems and risks. Never changes anything. */
-import { asEtcdError } from "../../adapters/etcd/cluster.js";
-import { isKeptClientValid } from "../../adapters/pki/kept-client.js";
-import { certificateNameOf } from "../../cluster-file/clients/every-kind.js";
-import type { Connection } from "../../cluster-file/connection.js";
-import type { Spec } from "../../cluster-file/spec.js";
-import type { Advice } from "../../engine/diagnosis/advice/advice.js";
-import { advise } from "../../engine/diagnosis/advice/advise.js";
-import { lacksCause, withCause } from "../../engine/diagnosis/advice/causes.js";
-import type { AdvisedCluster } from "../../engine/diagnosis/advice/input.js";
-import { advisedMembers } from "../../engine/diagnosis/advice/of-members.js";
-import { accessTo } from "../../engine/diagnosis/evidence/access.js";
-import type { ClusterEvidence, MemberEvidence } from "../../engine/diagnosis/evidence/cluster-evidence.js";
-import { readingOf } from "../../engine/diagnosis/evidence/metrics-reading.js";
-import { evidenceOf } from "../../engine/diagnosis/evidence/of-observation.js";
-import { siteOf } from "../../engine/diagnosis/site-of.js";
-import { observeVerdict, verdictOnMembers } from "../../engine/diagnosis/verdict/observe-answers.js";
-import { readLiveUsers } from "../../engine/observe/auth.js";
-import { configurationFlags } from "../../engine/observe/configuration-file.js";
-import { configurationFileOf, type Flags } from "../../engine/observe/flags.js";
-import { keysGiveAccess } from "../../engine/observe/full-access.js";
-import { healthDeadline } from "../../engine/observe/health.js";
-import type { SeenMembers } from "../../engine/observe/identify-members.js";
-import { reporterOf } from "../../engine/observe/member-metrics.js";
-import { servingUrl, textOn, type Observation } from "../../engine/observe/observation.js";
-import { observeMembers } from "../../engine/observe/observe-members.js";
-import { observeEndpoints, observeTrust, withPublished } from "../../engine/observe/observe.js";
-import { platformKeeps } from "../../platforms/of-cluster.js";
-import type { BackupWorld, ConnectionWorld, World } from "../../world/world.js";
-import { backupSummary } from "../backup/backup-summary.js";
-import { connectionCertificates, expiriesOf, type ConnectionCertificates } from "../connect/connection-certificates.js";
-import { observeHosts, type Hosts } from "../run/survey/observe-hosts.js";
-import { advisedCluster, processOf } from "./advised-cluster.js";
-import { restoreNeeds } from "./restore-needs.js";
+import { asEtcdError } from "../../adapters/etcd/cluster.ts";
+import { isKeptClientValid } from "../../adapters/pki/kept-client.ts";
+import { certificateNameOf } from "../../cluster-file/clients/every-kind.ts";
+import type { Connection } from "../../cluster-file/connection.ts";
+import type { Spec } from "../../cluster-file/spec.ts";
+import type { Advice } from "../../engine/diagnosis/advice/advice.ts";
+import { advise } from "../../engine/diagnosis/advice/advise.ts";
+import { lacksCause, withCause } from "../../engine/diagnosis/advice/causes.ts";
+import type { AdvisedCluster } from "../../engine/diagnosis/advice/input.ts";
+import { advisedMembers } from "../../engine/diagnosis/advice/of-members.ts";
+import { accessTo } from "../../engine/diagnosis/evidence/access.ts";
+import type { ClusterEvidence, MemberEvidence } from "../../engine/diagnosis/evidence/cluster-evidence.ts";
+import { readingOf } from "../../engine/diagnosis/evidence/metrics-reading.ts";
+import { evidenceOf } from "../../engine/diagnosis/evidence/of-observation.ts";
+import { siteOf } from "../../engine/diagnosis/site-of.ts";
+import { observeVerdict, verdictOnMembers } from "../../engine/diagnosis/verdict/observe-answers.ts";
+import { readLiveUsers } from "../../engine/observe/auth.ts";
+import { configurationFlags } from "../../engine/observe/configuration-file.ts";
+import { configurationFileOf, type Flags } from "../../engine/observe/flags.ts";
+import { keysGiveAccess } from "../../engine/observe/full-access.ts";
+import { healthDeadline } from "../../engine/observe/health.ts";
+import type { SeenMembers } from "../../engine/observe/identify-members.ts";
+import { reporterOf } from "../../engine/observe/member-metrics.ts";
+import { servingUrl, textOn, type Observation } from "../../engine/observe/observation.ts";
+import { observeMembers } from "../../engine/observe/observe-members.ts";
+import { observeEndpoints, observeTrust, withPublished } from "../../engine/observe/observe.ts";
+import { platformKeeps } from "../../platforms/of-cluster.ts";
+import type { BackupWorld, ConnectionWorld, World } from "../../world/world.ts";
+import { backupSummary } from "../backup/backup-summary.ts";
+import { connectionCertificates, expiriesOf, type ConnectionCertificates } from "../connect/connection-certificates.ts";
+import { observeHosts, type Hosts } from "../run/survey/observe-hosts.ts";
+import { advisedCluster, processOf } from "./advised-cluster.ts";
+import { restoreNeeds } from "./restore-needs.ts";
 
 /** @returns the most severe advice first; it includes hosts and members that do not answer */
 export async function adviceOf(spec: Spec, world: World): Promise<Advice[]> {
@@ -147,7 +147,7 @@ async function readConfigurations(spec: Spec, world: World, hosts: Hosts): Promi
 /** Asks doctor's judges about the advice that has a symptom. Only then are the metrics read, once. */
 async function withCauses(all: Advice[], evidence: ClusterEvidence, world: ConnectionWorld): Promise<Advice[]> {
   if (!all.some(lacksCause)) return all;
-  const { diagnose } = await import("../../engine/diagnosis/diagnose.js");
+  const { diagnose } = await import("../../engine/diagnosis/diagnose.ts");
   const members = await Promise.all(evidence.members.map((member) => withReading(member, world)));
   const { findings } = diagnose({ ...evidence, members });
   return all.map((advice) => withCause(advice, findings));

@@ -1,12 +1,12 @@
 /** What a restore will need of a member's host. Never changes anything. */
-import { readCertificateFile } from "../../adapters/pki/supplied-pem.js";
-import type { RestoreNeeds } from "../../engine/diagnosis/advice/input.js";
-import type { MemberSpec, Spec } from "../../cluster-file/spec.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import { reachableHost, type Observation } from "../../engine/observe/observation.js";
-import { howToName, namesIn, observePeerRoutes, peersOf } from "../../engine/observe/peer-routes.js";
-import { peerProfile } from "../../adapters/pki/profile.js";
-import type { World } from "../../world/world.js";
+import { readCertificateFile } from "../../adapters/pki/supplied-pem.ts";
+import type { RestoreNeeds } from "../../engine/diagnosis/advice/input.ts";
+import type { MemberSpec, Spec } from "../../cluster-file/spec.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { reachableHost, type Observation } from "../../engine/observe/observation.ts";
+import { howToName, namesIn, observePeerRoutes, peersOf } from "../../engine/observe/peer-routes.ts";
+import { peerProfile } from "../../adapters/pki/profile.ts";
+import type { World } from "../../world/world.ts";
 
 /** @returns undefined when the host cannot be reached */
 export async function restoreNeeds(

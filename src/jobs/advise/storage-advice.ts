@@ -1,22 +1,22 @@
 /** What `advise` says about the places and the content of backups, and about the copies in the records. */
 import { stat, statfs } from "node:fs/promises";
 import { hostname, networkInterfaces } from "node:os";
-import { prefixEnd } from "../../adapters/etcd/keys/bytes.js";
-import { snapshotsFolder, unencryptedIn } from "../../adapters/records/saved-snapshots.js";
-import { ifThere } from "../../base/files/if-there.js";
-import { within } from "../../base/time/within.js";
-import { classicAmongPostQuantum, isEncrypting } from "../../cluster-file/backup-spec.js";
-import { specBehind, type Connection } from "../../cluster-file/connection.js";
-import type { VaultSpec } from "../../cluster-file/vault-url.js";
-import { asFailure } from "../../data/backup/failure.js";
-import type { BackupRow } from "../../data/backup/rows.js";
-import { storedFormOf } from "../../data/kubernetes/decode/stored-form.js";
-import { defaultRoot } from "../../data/kubernetes/object-key.js";
-import { inWords, type Advice } from "../../engine/diagnosis/advice/advice.js";
-import { adviseOnStorage, type LocationPlace } from "../../engine/diagnosis/advice/backup-storage.js";
-import { platformOfCluster, siteOfCluster } from "../../platforms/of-cluster.js";
-import type { ConnectedWorld } from "../../world/world.js";
-import { backupState } from "../backup/backup-state.js";
+import { prefixEnd } from "../../adapters/etcd/keys/bytes.ts";
+import { snapshotsFolder, unencryptedIn } from "../../adapters/records/saved-snapshots.ts";
+import { ifThere } from "../../base/files/if-there.ts";
+import { within } from "../../base/time/within.ts";
+import { classicAmongPostQuantum, isEncrypting } from "../../cluster-file/backup-spec.ts";
+import { specBehind, type Connection } from "../../cluster-file/connection.ts";
+import type { VaultSpec } from "../../cluster-file/vault-url.ts";
+import { asFailure } from "../../data/backup/failure.ts";
+import type { BackupRow } from "../../data/backup/rows.ts";
+import { storedFormOf } from "../../data/kubernetes/decode/stored-form.ts";
+import { defaultRoot } from "../../data/kubernetes/object-key.ts";
+import { inWords, type Advice } from "../../engine/diagnosis/advice/advice.ts";
+import { adviseOnStorage, type LocationPlace } from "../../engine/diagnosis/advice/backup-storage.ts";
+import { platformOfCluster, siteOfCluster } from "../../platforms/of-cluster.ts";
+import type { ConnectedWorld } from "../../world/world.ts";
+import { backupState } from "../backup/backup-state.ts";
 
 type Needed = Pick<ConnectedWorld, "backups" | "clock" | "cluster" | "recordsFolder">;
 

@@ -1,17 +1,17 @@
-import { QuorateError } from "../../base/errors/errors.js";
-import type { Connection } from "../../cluster-file/connection.js";
-import { readChain } from "../../data/archive/chain.js";
-import type { ChainRow } from "../../data/archive/events.js";
-import { findMoment } from "../../data/archive/moment.js";
-import { endTime } from "../../data/archive/read-segment.js";
-import type { Segments } from "../../data/archive/segments.js";
-import { isUsable } from "../../data/backup/backup.js";
-import { readCatalogue } from "../../data/backup/catalogue.js";
-import { problemIn, type VaultProblem } from "../../data/backup/failure.js";
-import { ownAndEarlier } from "../../data/backup/owner.js";
-import { failsAs } from "../../engine/steps/ask-cluster.js";
-import type { BackupWorld, World } from "../../world/world.js";
-import { currentMember } from "../connect/cluster-keys.js";
+import { QuorateError } from "../../base/errors/errors.ts";
+import type { Connection } from "../../cluster-file/connection.ts";
+import { readChain } from "../../data/archive/chain.ts";
+import type { ChainRow } from "../../data/archive/events.ts";
+import { findMoment } from "../../data/archive/moment.ts";
+import { endTime } from "../../data/archive/read-segment.ts";
+import type { Segments } from "../../data/archive/segments.ts";
+import { isUsable } from "../../data/backup/backup.ts";
+import { readCatalogue } from "../../data/backup/catalogue.ts";
+import { problemIn, type VaultProblem } from "../../data/backup/failure.ts";
+import { ownAndEarlier } from "../../data/backup/owner.ts";
+import { failsAs } from "../../engine/steps/ask-cluster.ts";
+import type { BackupWorld, World } from "../../world/world.ts";
+import { currentMember } from "../connect/cluster-keys.ts";
 
 /** The newest backup first. Of the segments, only the names and the last header are read. */
 export async function archiveState(

@@ -1,39 +1,39 @@
 /** Archives every change between backups. It only reads from the cluster, so it needs neither a plan nor the lock. */
-import { EtcdError, type Member, type MemberStatus } from "../../adapters/etcd/cluster.js";
-import { QuorateError, QuorateErrors } from "../../base/errors/errors.js";
-import { repeating } from "../../base/errors/advice.js";
-import { compareVersions } from "../../base/versions/versions.js";
-import type { Connection } from "../../cluster-file/connection.js";
-import { catchUp, farBehind } from "../../data/archive/catch-up.js";
-import { firstChain, readChain } from "../../data/archive/chain.js";
-import { levelVaults } from "../../data/archive/copy-chain.js";
-import type { ArchiveEvent } from "../../data/archive/events.js";
-import { follow, type Writer } from "../../data/archive/follow.js";
-import { Lag } from "../../data/archive/lag.js";
-import { segmentsPerStep } from "../../data/archive/merge-groups.js";
-import { Merger } from "../../data/archive/merger.js";
+import { EtcdError, type Member, type MemberStatus } from "../../adapters/etcd/cluster.ts";
+import { QuorateError, QuorateErrors } from "../../base/errors/errors.ts";
+import { repeating } from "../../base/errors/advice.ts";
+import { compareVersions } from "../../base/versions/versions.ts";
+import type { Connection } from "../../cluster-file/connection.ts";
+import { catchUp, farBehind } from "../../data/archive/catch-up.ts";
+import { firstChain, readChain } from "../../data/archive/chain.ts";
+import { levelVaults } from "../../data/archive/copy-chain.ts";
+import type { ArchiveEvent } from "../../data/archive/events.ts";
+import { follow, type Writer } from "../../data/archive/follow.ts";
+import { Lag } from "../../data/archive/lag.ts";
+import { segmentsPerStep } from "../../data/archive/merge-groups.ts";
+import { Merger } from "../../data/archive/merger.ts";
 import {
   canBeContinued,
   demandSameHistory,
   HistoryLost,
   positionIn,
   type Position,
-} from "../../data/archive/position.js";
-import type { Backup, Catalogue } from "../../data/backup/backup.js";
-import { readCatalogue } from "../../data/backup/catalogue.js";
-import { controlPlaneFailure } from "../../data/backup/control-plane-part.js";
-import { errorOf } from "../../data/backup/failure.js";
-import { highestFirst } from "../../data/backup/names.js";
-import { demandKnownCluster, demandSameCluster } from "../../data/backup/owner.js";
-import { backupState } from "../backup/backup-state.js";
-import { inBackupTurn } from "../backup/backup-turn.js";
-import { sharedForBackup } from "../backup/shared-for-backup.js";
-import { takeBackup, type TakeOptions } from "../backup/take-backup.js";
-import { demandClient } from "../connect/ask-health.js";
-import { currentMember } from "../connect/cluster-keys.js";
-import type { Context } from "../connect/context.js";
-import { explainAccess } from "../connect/explain-access.js";
-import { choosePolicy, deviationText, encryptingAs, policiesIn, type ChosenPolicy } from "../../data/backup/policy.js";
+} from "../../data/archive/position.ts";
+import type { Backup, Catalogue } from "../../data/backup/backup.ts";
+import { readCatalogue } from "../../data/backup/catalogue.ts";
+import { controlPlaneFailure } from "../../data/backup/control-plane-part.ts";
+import { errorOf } from "../../data/backup/failure.ts";
+import { highestFirst } from "../../data/backup/names.ts";
+import { demandKnownCluster, demandSameCluster } from "../../data/backup/owner.ts";
+import { backupState } from "../backup/backup-state.ts";
+import { inBackupTurn } from "../backup/backup-turn.ts";
+import { sharedForBackup } from "../backup/shared-for-backup.ts";
+import { takeBackup, type TakeOptions } from "../backup/take-backup.ts";
+import { demandClient } from "../connect/ask-health.ts";
+import { currentMember } from "../connect/cluster-keys.ts";
+import type { Context } from "../connect/context.ts";
+import { explainAccess } from "../connect/explain-access.ts";
+import { choosePolicy, deviationText, encryptingAs, policiesIn, type ChosenPolicy } from "../../data/backup/policy.ts";
 
 export interface ArchiveOptions {
   /** Aborting stores what was received, and returns. */

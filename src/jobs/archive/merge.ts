@@ -1,13 +1,13 @@
-import { count } from "../../base/errors/count.js";
-import type { MergeRow } from "../../data/archive/events.js";
-import { mergeChain } from "../../data/archive/merge.js";
-import { readCatalogue } from "../../data/backup/catalogue.js";
-import { problemIn, type VaultProblem } from "../../data/backup/failure.js";
-import type { Transfer } from "../../data/backup/fetch.js";
-import { ownAndEarlier, signingFor } from "../../data/backup/owner.js";
-import type { BackupWorld } from "../../world/world.js";
-import type { Context } from "../connect/context.js";
-import { inTransfer, type JobOptions } from "../run/job.js";
+import { count } from "../../base/errors/count.ts";
+import type { MergeRow } from "../../data/archive/events.ts";
+import { mergeChain } from "../../data/archive/merge.ts";
+import { readCatalogue } from "../../data/backup/catalogue.ts";
+import { problemIn, type VaultProblem } from "../../data/backup/failure.ts";
+import type { Transfer } from "../../data/backup/fetch.ts";
+import { ownAndEarlier, signingFor } from "../../data/backup/owner.ts";
+import type { BackupWorld } from "../../world/world.ts";
+import type { Context } from "../connect/context.ts";
+import { inTransfer, type JobOptions } from "../run/job.ts";
 
 /** Merge the small segments of every chain. */
 export const mergeArchive = (context: Context, options: JobOptions = {}): Promise<MergedArchive> =>

@@ -1,8 +1,8 @@
-import type { QuorateError } from "../../base/errors/errors.js";
-import type { ChainRow } from "../../data/archive/events.js";
-import { asFailure, type VaultProblem } from "../../data/backup/failure.js";
-import { archiveLag, archiveState } from "./archive-state.js";
-import type { Context } from "../connect/context.js";
+import type { QuorateError } from "../../base/errors/errors.ts";
+import type { ChainRow } from "../../data/archive/events.ts";
+import { asFailure, type VaultProblem } from "../../data/backup/failure.ts";
+import { archiveLag, archiveState } from "./archive-state.ts";
+import type { Context } from "../connect/context.ts";
 
 export interface ArchiveStatus {
   readonly chains: readonly ChainRow[];

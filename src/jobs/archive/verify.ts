@@ -1,12 +1,12 @@
 import { join } from "node:path";
-import { inWorkFolder } from "../../base/files/work-folder.js";
-import type { Moment } from "../../data/archive/moment.js";
-import { snapshotAt, type Replayed } from "../../data/archive/snapshot-at.js";
-import type { Transfer } from "../../data/backup/fetch.js";
-import { compareWithManifest } from "../../data/backup/proof.js";
-import type { BackupWorld } from "../../world/world.js";
-import type { Context } from "../connect/context.js";
-import { inTransfer, type JobOptions } from "../run/job.js";
+import { inWorkFolder } from "../../base/files/work-folder.ts";
+import type { Moment } from "../../data/archive/moment.ts";
+import { snapshotAt, type Replayed } from "../../data/archive/snapshot-at.ts";
+import type { Transfer } from "../../data/backup/fetch.ts";
+import { compareWithManifest } from "../../data/backup/proof.ts";
+import type { BackupWorld } from "../../world/world.ts";
+import type { Context } from "../connect/context.ts";
+import { inTransfer, type JobOptions } from "../run/job.ts";
 
 /** By default, the end of the archive. */
 export interface VerifyArchiveOptions extends JobOptions, Pick<Moment, "revision" | "time"> {}

@@ -1,11 +1,11 @@
 /** What a backup takes from the applied file, where this machine's cluster file is older. */
-import type { Spec } from "../../cluster-file/spec.js";
-import { byPassphrase, type LaterPolicy } from "../../data/backup/policy.js";
-import type { HostSite } from "../../world/upkeep-world.js";
-import type { Context } from "../connect/context.js";
-import { appliedSpec, appliedText } from "../run/applied/applied-context.js";
-import { latestApplied, noteSeen, takenBackBy } from "../run/applied/compare-file.js";
-import { olderText, originText } from "../run/applied/older-file.js";
+import type { Spec } from "../../cluster-file/spec.ts";
+import { byPassphrase, type LaterPolicy } from "../../data/backup/policy.ts";
+import type { HostSite } from "../../world/upkeep-world.ts";
+import type { Context } from "../connect/context.ts";
+import { appliedSpec, appliedText } from "../run/applied/applied-context.ts";
+import { latestApplied, noteSeen, takenBackBy } from "../run/applied/compare-file.ts";
+import { olderText, originText } from "../run/applied/older-file.ts";
 
 export interface AppliedForBackup {
   /** The members to compare and to copy from. */

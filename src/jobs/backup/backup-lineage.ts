@@ -1,14 +1,14 @@
 /** Whether a new backup continues the last one, and what its manifest records of that. */
-import type { Ledger } from "../../adapters/records/ledger.js";
-import type { Destination } from "../../data/backup/destination.js";
-import { liveIdentity } from "../../data/backup/live-lineage.js";
-import type { Manifest } from "../../data/backup/manifest.js";
-import { numberOf } from "../../data/backup/names.js";
-import { succeeds, wasTakenAt } from "../../data/backup/namesakes.js";
-import type { Source } from "../../data/backup/source.js";
-import { identityInManifest, type Described } from "../../data/backup/succession.js";
-import { compareLineage, compareRestored, reasonText, type Reason } from "../../data/lineage/compare.js";
-import { storedEvidence } from "../../data/lineage/identity.js";
+import type { Ledger } from "../../adapters/records/ledger.ts";
+import type { Destination } from "../../data/backup/destination.ts";
+import { liveIdentity } from "../../data/backup/live-lineage.ts";
+import type { Manifest } from "../../data/backup/manifest.ts";
+import { numberOf } from "../../data/backup/names.ts";
+import { succeeds, wasTakenAt } from "../../data/backup/namesakes.ts";
+import type { Source } from "../../data/backup/source.ts";
+import { identityInManifest, type Described } from "../../data/backup/succession.ts";
+import { compareLineage, compareRestored, reasonText, type Reason } from "../../data/lineage/compare.ts";
+import { storedEvidence } from "../../data/lineage/identity.ts";
 
 /** Where quorate's own restores and recoveries are recorded. Without a cluster file, nothing is. */
 export interface Records {

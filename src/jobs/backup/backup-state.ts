@@ -1,8 +1,8 @@
-import { withArchive } from "../../data/archive/rpo.js";
-import { readState } from "../../data/backup/read-state.js";
-import { rowsOf } from "../../data/backup/rows.js";
-import type { BackupState } from "../../data/backup/state.js";
-import type { World } from "../../world/world.js";
+import { withArchive } from "../../data/archive/rpo.ts";
+import { readState } from "../../data/backup/read-state.ts";
+import { rowsOf } from "../../data/backup/rows.ts";
+import type { BackupState } from "../../data/backup/state.ts";
+import type { World } from "../../world/world.ts";
 
 /**
  * The backups in the vaults, and what is due, overdue or wrong. Never rejects because of a vault.

@@ -1,9 +1,9 @@
-import { problemIn } from "../../data/backup/failure.js";
-import type { BackupState } from "../../data/backup/state.js";
-import type { Connection } from "../../cluster-file/connection.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import { within } from "../../base/time/within.js";
-import type { World } from "../../world/world.js";
+import { problemIn } from "../../data/backup/failure.ts";
+import type { BackupState } from "../../data/backup/state.ts";
+import type { Connection } from "../../cluster-file/connection.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { within } from "../../base/time/within.ts";
+import type { World } from "../../world/world.ts";
 
 /** A vault that hangs must not hold back the report about the members for long. */
 const timeoutMs = 20_000;
@@ -14,7 +14,7 @@ export async function backupSummary(
   world: Pick<World, "backups" | "clock">,
 ): Promise<Pick<BackupState, "latest" | "overdue" | "problems"> | undefined> {
   if (backup === undefined) return undefined;
-  const { backupState } = await import("./backup-state.js");
+  const { backupState } = await import("./backup-state.ts");
   try {
     const state = await within(timeoutMs, backupState(world, { recent: true }), undefined);
     if (state === undefined) throw new QuorateError("E_VAULT", `not read within ${timeoutMs / 1000} s`);

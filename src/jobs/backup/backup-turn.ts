@@ -2,9 +2,9 @@
 import { hostname } from "node:os";
 import { join } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
-import { lockFolder } from "../../adapters/records/folder-lock.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import type { Store } from "../../data/backup/store.js";
+import { lockFolder } from "../../adapters/records/folder-lock.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import type { Store } from "../../data/backup/store.ts";
 
 type Release = () => Promise<void>;
 

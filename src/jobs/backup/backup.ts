@@ -4,30 +4,30 @@
  */
 import { existsSync } from "node:fs";
 import { rm } from "node:fs/promises";
-import { recordProject } from "../../adapters/records/project-records.js";
-import { isExposed, savedIn, snapshotsFolder } from "../../adapters/records/saved-snapshots.js";
-import type { Vault } from "../../adapters/vault/vault.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import { hasRetention } from "../../cluster-file/backup-spec.js";
-import type { Connection } from "../../cluster-file/connection.js";
-import { isAfterBreak, isStale } from "../../data/backup/backup.js";
-import { asFailure, problemIn } from "../../data/backup/failure.js";
-import type { Transfer } from "../../data/backup/fetch.js";
-import type { Decision } from "../../data/backup/retention.js";
-import { demandSchedule } from "../../data/backup/schedule.js";
-import { signingKeyPath } from "../../data/backup/signing-key.js";
-import { breakProblems, isScheduleMet } from "../../data/backup/state.js";
-import type { ConnectedWorld } from "../../world/world.js";
-import type { Context } from "../connect/context.js";
-import { inTransfer, type JobOptions } from "../run/job.js";
-import { backupState } from "./backup-state.js";
-import { inBackupTurn } from "./backup-turn.js";
-import { doAllButBackup } from "./due.js";
-import { copyRound, fill } from "./due-copies.js";
-import type { Needs, Round, RoundOptions } from "./options.js";
-import { sendPing, type Pinged } from "./ping.js";
-import { explainByHosts, sharedForBackup, type SharedForBackup } from "./shared-for-backup.js";
-import { takeBackup } from "./take-backup.js";
+import { recordProject } from "../../adapters/records/project-records.ts";
+import { isExposed, savedIn, snapshotsFolder } from "../../adapters/records/saved-snapshots.ts";
+import type { Vault } from "../../adapters/vault/vault.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { hasRetention } from "../../cluster-file/backup-spec.ts";
+import type { Connection } from "../../cluster-file/connection.ts";
+import { isAfterBreak, isStale } from "../../data/backup/backup.ts";
+import { asFailure, problemIn } from "../../data/backup/failure.ts";
+import type { Transfer } from "../../data/backup/fetch.ts";
+import type { Decision } from "../../data/backup/retention.ts";
+import { demandSchedule } from "../../data/backup/schedule.ts";
+import { signingKeyPath } from "../../data/backup/signing-key.ts";
+import { breakProblems, isScheduleMet } from "../../data/backup/state.ts";
+import type { ConnectedWorld } from "../../world/world.ts";
+import type { Context } from "../connect/context.ts";
+import { inTransfer, type JobOptions } from "../run/job.ts";
+import { backupState } from "./backup-state.ts";
+import { inBackupTurn } from "./backup-turn.ts";
+import { doAllButBackup } from "./due.ts";
+import { copyRound, fill } from "./due-copies.ts";
+import type { Needs, Round, RoundOptions } from "./options.ts";
+import { sendPing, type Pinged } from "./ping.ts";
+import { explainByHosts, sharedForBackup, type SharedForBackup } from "./shared-for-backup.ts";
+import { takeBackup } from "./take-backup.ts";
 
 export interface BackupOptions
   extends JobOptions, Omit<RoundOptions, keyof Transfer | "allowLone" | "onFailure" | "readShared"> {}
@@ -88,7 +88,7 @@ export async function backupRound(connection: Connection, world: Needs, options:
 /** Copies come before retention, which may remove from one location what another is to keep. */
 export async function takeAndTidy(connection: Connection, world: Needs, options: RoundOptions): Promise<Round> {
   const store = await world.backups();
-  const retention = hasRetention(store.settings) ? await import("./prune-backups.js") : undefined;
+  const retention = hasRetention(store.settings) ? await import("./prune-backups.ts") : undefined;
   const removedAhead: Decision[] = [];
   async function makeRoom(vaults: readonly Vault[]): Promise<void> {
     removedAhead.push(...((await retention?.pruneAhead(store, vaults)) ?? []));

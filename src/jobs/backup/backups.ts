@@ -1,9 +1,9 @@
-import { readTakenElsewhere } from "../../data/backup/last-taken.js";
-import type { BackupState } from "../../data/backup/state.js";
-import { backupState } from "./backup-state.js";
-import type { LastRehearsals } from "../../adapters/records/rehearsal.js";
-import { lastRehearsals } from "../run/last-rehearsals.js";
-import type { Context } from "../connect/context.js";
+import { readTakenElsewhere } from "../../data/backup/last-taken.ts";
+import type { BackupState } from "../../data/backup/state.ts";
+import { backupState } from "./backup-state.ts";
+import type { LastRehearsals } from "../../adapters/records/rehearsal.ts";
+import { lastRehearsals } from "../run/last-rehearsals.ts";
+import type { Context } from "../connect/context.ts";
 
 /** A rehearsal of `recover` or `rebuild` is listed only if it has found an obstacle. */
 export interface Backups extends BackupState, LastRehearsals {

@@ -1,13 +1,13 @@
 /** Where the members that answer need not have the same data, the verdict on copies chooses the source of a backup. */
-import type { Cluster } from "../../adapters/etcd/cluster.js";
-import { byHand, quorate } from "../../base/errors/advice.js";
-import type { Connection } from "../../cluster-file/connection.js";
-import { passingOver } from "../../data/backup/source-identity.js";
-import { deadline, NoSoundSource, type Answers, type PassedOver, type Source } from "../../data/backup/source.js";
-import type { Copy } from "../../engine/copies/copy.js";
-import { judgeCopies } from "../../engine/copies/judge-copies.js";
-import { servedCopy } from "../../engine/copies/served-copy.js";
-import { findTwins } from "../../engine/observe/twins.js";
+import type { Cluster } from "../../adapters/etcd/cluster.ts";
+import { byHand, quorate } from "../../base/errors/advice.ts";
+import type { Connection } from "../../cluster-file/connection.ts";
+import { passingOver } from "../../data/backup/source-identity.ts";
+import { deadline, NoSoundSource, type Answers, type PassedOver, type Source } from "../../data/backup/source.ts";
+import type { Copy } from "../../engine/copies/copy.ts";
+import { judgeCopies } from "../../engine/copies/judge-copies.ts";
+import { servedCopy } from "../../engine/copies/served-copy.ts";
+import { findTwins } from "../../engine/observe/twins.ts";
 
 type SourceCopy = Copy & { readonly source: Source };
 

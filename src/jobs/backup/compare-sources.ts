@@ -1,6 +1,6 @@
 /** Checks that the source of a backup has the same data as a majority of the cluster's voters. */
-import { currentHash } from "../../data/backup/fingerprint.js";
-import type { Majority } from "../../data/backup/majority.js";
+import { currentHash } from "../../data/backup/fingerprint.ts";
+import type { Majority } from "../../data/backup/majority.ts";
 import {
   deadline,
   NoSoundSource,
@@ -8,11 +8,11 @@ import {
   reaches,
   type PassedOver,
   type Source,
-} from "../../data/backup/source.js";
-import { asEtcdError, EtcdError, type KvHash } from "../../adapters/etcd/cluster.js";
-import { judgeHashes, type HashComparison, type MemberHash } from "../../engine/observe/hashes.js";
-import type { Clock } from "../../base/time/clock.js";
-import { within } from "../../base/time/within.js";
+} from "../../data/backup/source.ts";
+import { asEtcdError, EtcdError, type KvHash } from "../../adapters/etcd/cluster.ts";
+import { judgeHashes, type HashComparison, type MemberHash } from "../../engine/observe/hashes.ts";
+import type { Clock } from "../../base/time/clock.ts";
+import { within } from "../../base/time/within.ts";
 
 export interface Agreement {
   /** The members of the majority that has the same data. */

@@ -1,12 +1,12 @@
 import { dirname, join, resolve } from "node:path";
-import { exportFiles } from "../../adapters/pki/export-files.js";
-import { makeFolder } from "../../adapters/pki/files.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import { readCatalogue } from "../../data/backup/catalogue.js";
-import { chooseBackup } from "../../data/backup/choose.js";
-import { contentOf, fetchControlPlane } from "../../data/backup/control-plane-part.js";
-import type { Context } from "../connect/context.js";
-import type { JobOptions } from "../run/job.js";
+import { exportFiles } from "../../adapters/pki/export-files.ts";
+import { makeFolder } from "../../adapters/pki/files.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { readCatalogue } from "../../data/backup/catalogue.ts";
+import { chooseBackup } from "../../data/backup/choose.ts";
+import { contentOf, fetchControlPlane } from "../../data/backup/control-plane-part.ts";
+import type { Context } from "../connect/context.ts";
+import type { JobOptions } from "../run/job.ts";
 
 export interface ControlPlaneFilesOptions extends JobOptions {
   /** The folder to write to. It is created with mode 0700. */

@@ -1,20 +1,20 @@
 /** Copies backups between locations, with their test results, pins and archives. It needs neither the cluster nor a secret. */
-import type { Vault } from "../../adapters/vault/vault.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import { copyChain, type ChainCopied } from "../../data/archive/copy-chain.js";
-import { measureChains } from "../../data/archive/remove-chain.js";
-import { soundCopies, type Backup, type Catalogue } from "../../data/backup/backup.js";
-import { readCatalogue } from "../../data/backup/catalogue.js";
-import { chooseBackup } from "../../data/backup/choose.js";
-import type { Arrived, Copied, CopiedBackup } from "../../data/backup/copied.js";
-import { copyBackup, type CopyChoices } from "../../data/backup/copy-backup.js";
-import { asFailure, stopIfAborted, type VaultProblem } from "../../data/backup/failure.js";
-import type { Transfer } from "../../data/backup/fetch.js";
-import { noteChanged, noteFill } from "../../data/backup/notes.js";
-import { ofCluster, ownAndEarlier, ownAndOthers } from "../../data/backup/owner.js";
-import { recordProof } from "../../data/backup/record-proof.js";
-import { retainedIn, underRetention } from "../../data/backup/restore-points.js";
-import type { Store } from "../../data/backup/store.js";
+import type { Vault } from "../../adapters/vault/vault.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { copyChain, type ChainCopied } from "../../data/archive/copy-chain.ts";
+import { measureChains } from "../../data/archive/remove-chain.ts";
+import { soundCopies, type Backup, type Catalogue } from "../../data/backup/backup.ts";
+import { readCatalogue } from "../../data/backup/catalogue.ts";
+import { chooseBackup } from "../../data/backup/choose.ts";
+import type { Arrived, Copied, CopiedBackup } from "../../data/backup/copied.ts";
+import { copyBackup, type CopyChoices } from "../../data/backup/copy-backup.ts";
+import { asFailure, stopIfAborted, type VaultProblem } from "../../data/backup/failure.ts";
+import type { Transfer } from "../../data/backup/fetch.ts";
+import { noteChanged, noteFill } from "../../data/backup/notes.ts";
+import { ofCluster, ownAndEarlier, ownAndOthers } from "../../data/backup/owner.ts";
+import { recordProof } from "../../data/backup/record-proof.ts";
+import { retainedIn, underRetention } from "../../data/backup/restore-points.ts";
+import type { Store } from "../../data/backup/store.ts";
 
 /**
  * @param targets vaults of the store. One of `backup.to` gets only what its `keep` retains, unless a backup is named

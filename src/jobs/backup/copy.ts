@@ -1,9 +1,9 @@
-import { QuorateError } from "../../base/errors/errors.js";
-import type { Copied } from "../../data/backup/copied.js";
-import { copyInto } from "./copy-backups.js";
-import { openBeside } from "../../world/open-backups.js";
-import type { Context } from "../connect/context.js";
-import { inTransfer, type JobOptions } from "../run/job.js";
+import { QuorateError } from "../../base/errors/errors.ts";
+import type { Copied } from "../../data/backup/copied.ts";
+import { copyInto } from "./copy-backups.ts";
+import { openBeside } from "../../world/open-backups.ts";
+import type { Context } from "../connect/context.ts";
+import { inTransfer, type JobOptions } from "../run/job.ts";
 export interface CopyBackupsOptions extends JobOptions {
   /** A backup's name, number or label, "proven" or "latest". Default: all. */
   readonly backup?: string | undefined;

@@ -1,10 +1,10 @@
 /** The copies that a schedule makes, so that each location has the backups that it is to keep. */
-import type { Copied } from "../../data/backup/copied.js";
-import type { VaultProblem } from "../../data/backup/failure.js";
-import type { Transfer } from "../../data/backup/fetch.js";
-import { readState } from "../../data/backup/read-state.js";
-import type { Store } from "../../data/backup/store.js";
-import type { Needs, Round } from "./options.js";
+import type { Copied } from "../../data/backup/copied.ts";
+import type { VaultProblem } from "../../data/backup/failure.ts";
+import type { Transfer } from "../../data/backup/fetch.ts";
+import { readState } from "../../data/backup/read-state.ts";
+import type { Store } from "../../data/backup/store.ts";
+import type { Needs, Round } from "./options.ts";
 
 /** Only the copies that the schedule asks for now. */
 export async function copyRound(world: Pick<Needs, "backups" | "clock">, transfer: Transfer): Promise<Round> {
@@ -23,5 +23,5 @@ export async function fill(
   const vaults = store.vaults.filter(({ url }) => !leftOut.some(({ vault }) => vault === url));
   const targets = vaults.filter(({ url }) => urls.includes(url));
   if (vaults.length < 2 || targets.length === 0) return undefined;
-  return (await import("./copy-backups.js")).fillLocations({ ...store, vaults }, targets, transfer);
+  return (await import("./copy-backups.ts")).fillLocations({ ...store, vaults }, targets, transfer);
 }

@@ -1,10 +1,10 @@
 /** What a schedule asks for now: a backup, a test restore, copies, or nothing. */
-import { chooseBackup } from "../../data/backup/choose.js";
-import { readState } from "../../data/backup/read-state.js";
-import type { Schedule } from "../../data/backup/schedule.js";
-import { fill } from "./due-copies.js";
-import type { Needs, Round, RoundOptions } from "./options.js";
-import { verifyBackup } from "./verify-backup.js";
+import { chooseBackup } from "../../data/backup/choose.ts";
+import { readState } from "../../data/backup/read-state.ts";
+import type { Schedule } from "../../data/backup/schedule.ts";
+import { fill } from "./due-copies.ts";
+import type { Needs, Round, RoundOptions } from "./options.ts";
+import { verifyBackup } from "./verify-backup.ts";
 
 /** Either the round is over, or a backup with these options is to be taken. */
 export type Due = { readonly round: Round } | { readonly backup: RoundOptions };

@@ -1,10 +1,10 @@
 /** The options and the result of `backup`. */
-import type { Copied } from "../../data/backup/copied.js";
-import type { VaultProblem } from "../../data/backup/failure.js";
-import type { Pinged } from "./ping.js";
-import type { Pruned } from "./prune-backups.js";
-import type { takeBackup, Taken, TakeOptions } from "./take-backup.js";
-import type { Verified } from "./verify-backup.js";
+import type { Copied } from "../../data/backup/copied.ts";
+import type { VaultProblem } from "../../data/backup/failure.ts";
+import type { Pinged } from "./ping.ts";
+import type { Pruned } from "./prune-backups.ts";
+import type { takeBackup, Taken, TakeOptions } from "./take-backup.ts";
+import type { Verified } from "./verify-backup.ts";
 
 export interface Round {
   readonly taken?: Taken;

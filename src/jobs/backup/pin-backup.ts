@@ -1,14 +1,14 @@
 /** Sets and ends the pin of a backup, in every location that has it. */
-import { byHand, quorate } from "../../base/errors/advice.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import type { Backup, Catalogue, Pin } from "../../data/backup/backup.js";
-import { readCatalogue } from "../../data/backup/catalogue.js";
-import { chooseBackup } from "../../data/backup/choose.js";
-import { errorOf } from "../../data/backup/failure.js";
-import { demandLabel } from "../../data/backup/label.js";
-import { ownAndEarlier } from "../../data/backup/owner.js";
-import { writePin, type PinWritten } from "../../data/backup/pins.js";
-import type { BackupWorld } from "../../world/world.js";
+import { byHand, quorate } from "../../base/errors/advice.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import type { Backup, Catalogue, Pin } from "../../data/backup/backup.ts";
+import { readCatalogue } from "../../data/backup/catalogue.ts";
+import { chooseBackup } from "../../data/backup/choose.ts";
+import { errorOf } from "../../data/backup/failure.ts";
+import { demandLabel } from "../../data/backup/label.ts";
+import { ownAndEarlier } from "../../data/backup/owner.ts";
+import { writePin, type PinWritten } from "../../data/backup/pins.ts";
+import type { BackupWorld } from "../../world/world.ts";
 
 export interface Pinned extends PinWritten {
   readonly name: string;

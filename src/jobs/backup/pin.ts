@@ -1,5 +1,5 @@
-import { changePin, type Pinned } from "./pin-backup.js";
-import type { Context } from "../connect/context.js";
+import { changePin, type Pinned } from "./pin-backup.ts";
+import type { Context } from "../connect/context.ts";
 export interface UnpinOptions {
   /** A backup's name, number or label, "proven" or "latest". */
   readonly backup: string;

@@ -1,6 +1,6 @@
 /** The dead man's switch of a schedule: its receiver raises the alarm when good backups stop, whatever the cause. */
-import { requestUrl } from "../../adapters/http/notify.js";
-import type { PingSpec } from "../../cluster-file/backup-spec.js";
+import { requestUrl } from "../../adapters/http/notify.ts";
+import type { PingSpec } from "../../cluster-file/backup-spec.ts";
 
 export interface Pinged {
   readonly sent: boolean;

@@ -1,9 +1,9 @@
 /** Proves a snapshot file, which has no manifest: a throw-away etcd must serve what quorate reads in the file. */
-import { contentOfFile } from "../../data/backup/unpack/file-content.js";
-import { compareWithManifest } from "../../data/backup/proof.js";
-import type { UnpackedSnapshot } from "../../data/backup/unpack/unpack-snapshot.js";
-import { lineOf, unnamedVersion } from "../../base/versions/versions.js";
-import type { BackupWorld } from "../../world/world.js";
+import { contentOfFile } from "../../data/backup/unpack/file-content.ts";
+import { compareWithManifest } from "../../data/backup/proof.ts";
+import type { UnpackedSnapshot } from "../../data/backup/unpack/unpack-snapshot.ts";
+import { lineOf, unnamedVersion } from "../../base/versions/versions.ts";
+import type { BackupWorld } from "../../world/world.ts";
 
 export interface VerifiedSnapshot {
   /** In words: "the snapshot a.db". */

@@ -1,21 +1,21 @@
 /** Applies the retention rules to each vault by itself, so that no vault relies on what another one holds. */
 import pMap from "p-map";
-import { keepIn } from "../../cluster-file/backup-spec.js";
-import { measureChains, objectsToAsk, removeChain, type ChainSize } from "../../data/archive/remove-chain.js";
-import { awaitedBy, heldFor } from "../../data/backup/awaited.js";
-import { readCatalogue } from "../../data/backup/catalogue.js";
-import type { Catalogue } from "../../data/backup/backup.js";
-import { problemIn, type VaultProblem } from "../../data/backup/failure.js";
-import { rivalProblems, rivalsIn } from "../../data/backup/histories.js";
-import { archiveFolder, backupsFolder, byBackup, manifestOf, numberOf } from "../../data/backup/names.js";
-import { lastStored } from "../../data/backup/notes.js";
-import { demandKnownCluster } from "../../data/backup/owner.js";
-import { restorePointsIn, underRetention, type StoredPoint } from "../../data/backup/restore-points.js";
-import { reasonsToKeep, type Decision } from "../../data/backup/retention.js";
-import type { Store } from "../../data/backup/store.js";
-import { concurrencyOf, removeInBatches } from "../../adapters/vault/in-bulk.js";
-import type { Vault, VaultObject } from "../../adapters/vault/vault.js";
-import type { World } from "../../world/world.js";
+import { keepIn } from "../../cluster-file/backup-spec.ts";
+import { measureChains, objectsToAsk, removeChain, type ChainSize } from "../../data/archive/remove-chain.ts";
+import { awaitedBy, heldFor } from "../../data/backup/awaited.ts";
+import { readCatalogue } from "../../data/backup/catalogue.ts";
+import type { Catalogue } from "../../data/backup/backup.ts";
+import { problemIn, type VaultProblem } from "../../data/backup/failure.ts";
+import { rivalProblems, rivalsIn } from "../../data/backup/histories.ts";
+import { archiveFolder, backupsFolder, byBackup, manifestOf, numberOf } from "../../data/backup/names.ts";
+import { lastStored } from "../../data/backup/notes.ts";
+import { demandKnownCluster } from "../../data/backup/owner.ts";
+import { restorePointsIn, underRetention, type StoredPoint } from "../../data/backup/restore-points.ts";
+import { reasonsToKeep, type Decision } from "../../data/backup/retention.ts";
+import type { Store } from "../../data/backup/store.ts";
+import { concurrencyOf, removeInBatches } from "../../adapters/vault/in-bulk.ts";
+import type { Vault, VaultObject } from "../../adapters/vault/vault.ts";
+import type { World } from "../../world/world.ts";
 
 export interface PruneOptions {
   /** Decide, and remove nothing. */

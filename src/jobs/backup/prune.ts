@@ -1,5 +1,5 @@
-import type { Context } from "../connect/context.js";
-import { pruneBackups, type Pruned, type PruneOptions } from "./prune-backups.js";
+import type { Context } from "../connect/context.ts";
+import { pruneBackups, type Pruned, type PruneOptions } from "./prune-backups.ts";
 
 /** Remove the backups that no rule of `backup.keep` keeps. */
 export const prune = (context: Context, options: PruneOptions = {}): Promise<Pruned> =>

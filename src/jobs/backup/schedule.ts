@@ -1,13 +1,13 @@
 /** The backups and copies of a schedule that `quorate serve` runs. A timer runs `quorate backup --if-due`. */
-import type { BackupState } from "../../data/backup/state.js";
-import type { BackupWorld } from "../../world/world.js";
-import type { Context } from "../connect/context.js";
-import type { JobOptions } from "../run/job.js";
-import { backupState } from "./backup-state.js";
-import { inBackupTurn } from "./backup-turn.js";
-import { backup } from "./backup.js";
-import { copyRound } from "./due-copies.js";
-import type { Round } from "./options.js";
+import type { BackupState } from "../../data/backup/state.ts";
+import type { BackupWorld } from "../../world/world.ts";
+import type { Context } from "../connect/context.ts";
+import type { JobOptions } from "../run/job.ts";
+import { backupState } from "./backup-state.ts";
+import { inBackupTurn } from "./backup-turn.ts";
+import { backup } from "./backup.ts";
+import { copyRound } from "./due-copies.ts";
+import type { Round } from "./options.ts";
 
 /** What the locations have, as far as the schedule depends on it, and what is due. */
 export const dueState = (world: BackupWorld): Promise<BackupState> => backupState(world, { recent: true });

@@ -2,14 +2,14 @@
  * A backup carries the issued and revoked certificates, so that the loss of all hosts undoes no revocation.
  * The same reading shows whether this machine's cluster file is older than the applied one.
  */
-import { ifQuorateError, QuorateError } from "../../base/errors/errors.js";
-import { specBehind, type Connection } from "../../cluster-file/connection.js";
-import { sharesRecords } from "../../cluster-file/local-cluster.js";
-import { platformKeeps } from "../../platforms/of-cluster.js";
-import type { HostSite } from "../../world/upkeep-world.js";
-import type { Context } from "../connect/context.js";
-import { caChangeError, warnOfCaChange } from "../run/missed-ca-change.js";
-import type { AppliedForBackup } from "./applied-for-backup.js";
+import { ifQuorateError, QuorateError } from "../../base/errors/errors.ts";
+import { specBehind, type Connection } from "../../cluster-file/connection.ts";
+import { sharesRecords } from "../../cluster-file/local-cluster.ts";
+import { platformKeeps } from "../../platforms/of-cluster.ts";
+import type { HostSite } from "../../world/upkeep-world.ts";
+import type { Context } from "../connect/context.ts";
+import { caChangeError, warnOfCaChange } from "../run/missed-ca-change.ts";
+import type { AppliedForBackup } from "./applied-for-backup.ts";
 
 /** A backup needs no SSH. Where the hosts do not answer, `use` gets what this machine knew before. */
 async function withRecordsOfHosts<T>(
@@ -19,7 +19,7 @@ async function withRecordsOfHosts<T>(
 ): Promise<T | undefined> {
   const spec = specBehind(connection);
   if (spec === undefined || !sharesRecords(spec)) return undefined;
-  const { briefly, pullOrAbandon } = await import("../run/applied/applied-context.js");
+  const { briefly, pullOrAbandon } = await import("../run/applied/applied-context.ts");
   return context.inWorld(briefly, async (_spec, world) => {
     await pullOrAbandon({ spec, world });
     return use({ spec, world });
@@ -35,7 +35,7 @@ export interface SharedForBackup extends AppliedForBackup {
 export async function sharedForBackup(context: Context, connection: Connection): Promise<SharedForBackup> {
   async function read(site: HostSite): Promise<SharedForBackup> {
     const { spec, world } = site;
-    const { appliedForBackup } = await import("./applied-for-backup.js");
+    const { appliedForBackup } = await import("./applied-for-backup.ts");
     const applied = await appliedForBackup(context, site);
     if (spec.tls === undefined || platformKeeps(spec, "certificates")) return applied;
     warnOfCaChange(site);

@@ -1,35 +1,35 @@
 /** Chooses the source of a backup, and starts again from another member when it fails or turns out to be unfit. */
-import type { Vault } from "../../adapters/vault/vault.js";
-import type { Backup } from "../../data/backup/backup.js";
-import { collectContext } from "../../data/backup/context.js";
-import type { ControlPlaneReading } from "../../data/backup/control-plane-part.js";
-import { storeAttempt, type Destination } from "../../data/backup/destination.js";
-import { stopIfAborted } from "../../data/backup/failure.js";
-import type { Transfer } from "../../data/backup/fetch.js";
-import { canHash, currentHash, fingerprintAt } from "../../data/backup/fingerprint.js";
-import { majorityAmong, type Majority } from "../../data/backup/majority.js";
-import type { Manifest } from "../../data/backup/manifest.js";
-import { neededToken } from "../../data/backup/needed-token.js";
-import { demandSameCluster } from "../../data/backup/owner.js";
-import { askMembers, NoSoundSource, type Answers, type PassedOver, type Source } from "../../data/backup/source.js";
+import type { Vault } from "../../adapters/vault/vault.ts";
+import type { Backup } from "../../data/backup/backup.ts";
+import { collectContext } from "../../data/backup/context.ts";
+import type { ControlPlaneReading } from "../../data/backup/control-plane-part.ts";
+import { storeAttempt, type Destination } from "../../data/backup/destination.ts";
+import { stopIfAborted } from "../../data/backup/failure.ts";
+import type { Transfer } from "../../data/backup/fetch.ts";
+import { canHash, currentHash, fingerprintAt } from "../../data/backup/fingerprint.ts";
+import { majorityAmong, type Majority } from "../../data/backup/majority.ts";
+import type { Manifest } from "../../data/backup/manifest.ts";
+import { neededToken } from "../../data/backup/needed-token.ts";
+import { demandSameCluster } from "../../data/backup/owner.ts";
+import { askMembers, NoSoundSource, type Answers, type PassedOver, type Source } from "../../data/backup/source.ts";
 import {
   demandNotLone,
   nameInManifest,
   OnlyLoneMember,
   possibleSources,
   unseenBy,
-} from "../../data/backup/source-identity.js";
-import { readV2Part } from "../../data/backup/v2-part.js";
-import { writeBackup, type NewBackup } from "../../data/backup/write-backup.js";
-import { specBehind, type Connection } from "../../cluster-file/connection.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import { EtcdError } from "../../adapters/etcd/cluster.js";
-import { awaitedLater } from "../../base/files/write-stream.js";
-import type { ConnectionWorld } from "../../world/world.js";
-import { readRecovery, removedBy } from "../../engine/observe/recovery-record.js";
-import { lineageOfBackup, type Records } from "./backup-lineage.js";
-import { compareSources, hasMajorityReached, type Agreement } from "./compare-sources.js";
-import { historiesAmong, lastResorts } from "./choose-copy.js";
+} from "../../data/backup/source-identity.ts";
+import { readV2Part } from "../../data/backup/v2-part.ts";
+import { writeBackup, type NewBackup } from "../../data/backup/write-backup.ts";
+import { specBehind, type Connection } from "../../cluster-file/connection.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { EtcdError } from "../../adapters/etcd/cluster.ts";
+import { awaitedLater } from "../../base/files/write-stream.ts";
+import type { ConnectionWorld } from "../../world/world.ts";
+import { readRecovery, removedBy } from "../../engine/observe/recovery-record.ts";
+import { lineageOfBackup, type Records } from "./backup-lineage.ts";
+import { compareSources, hasMajorityReached, type Agreement } from "./compare-sources.ts";
+import { historiesAmong, lastResorts } from "./choose-copy.ts";
 
 export interface BackupJob {
   readonly connection: Connection;
@@ -233,6 +233,6 @@ async function controlPlaneOf(
   sources: readonly Source[],
 ): Promise<ControlPlaneReading> {
   const spec = specBehind(connection);
-  const { readControlPlane } = await import("./control-plane/read-control-plane.js");
+  const { readControlPlane } = await import("./control-plane/read-control-plane.ts");
   return spec === undefined ? {} : readControlPlane(spec, world, sources);
 }

@@ -1,26 +1,26 @@
 /** Takes a backup. It changes nothing in the cluster, so it needs neither a plan nor the lock. */
-import type { Backup, UnknownKey } from "../../data/backup/backup.js";
-import { readCatalogue } from "../../data/backup/catalogue.js";
-import { collectCaKeys } from "../../data/backup/context.js";
-import { prepareDestination } from "../../data/backup/destination.js";
-import { problemIn, type VaultProblem } from "../../data/backup/failure.js";
-import type { Transfer } from "../../data/backup/fetch.js";
-import { demandLabel } from "../../data/backup/label.js";
-import { noteLastTaken } from "../../data/backup/last-taken.js";
-import { writePin } from "../../data/backup/pins.js";
-import { scheduleOf } from "../../data/backup/schedule.js";
-import type { PassedOver } from "../../data/backup/source.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import { specBehind, type Connection } from "../../cluster-file/connection.js";
-import { withAdviceFor } from "../../platforms/of-cluster.js";
-import type { BackupWorld, ConnectionWorld } from "../../world/world.js";
-import { explainSilence } from "../connect/explain-no-quorum.js";
-import { demandClient } from "../connect/ask-health.js";
-import type { Records } from "./backup-lineage.js";
-import { demandFreeLabel } from "./pin-backup.js";
-import { storeBackup, type BackupJob } from "./store-backup.js";
-import { verifyBackup, type Verified } from "./verify-backup.js";
-import type { SharedForBackup } from "./shared-for-backup.js";
+import type { Backup, UnknownKey } from "../../data/backup/backup.ts";
+import { readCatalogue } from "../../data/backup/catalogue.ts";
+import { collectCaKeys } from "../../data/backup/context.ts";
+import { prepareDestination } from "../../data/backup/destination.ts";
+import { problemIn, type VaultProblem } from "../../data/backup/failure.ts";
+import type { Transfer } from "../../data/backup/fetch.ts";
+import { demandLabel } from "../../data/backup/label.ts";
+import { noteLastTaken } from "../../data/backup/last-taken.ts";
+import { writePin } from "../../data/backup/pins.ts";
+import { scheduleOf } from "../../data/backup/schedule.ts";
+import type { PassedOver } from "../../data/backup/source.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { specBehind, type Connection } from "../../cluster-file/connection.ts";
+import { withAdviceFor } from "../../platforms/of-cluster.ts";
+import type { BackupWorld, ConnectionWorld } from "../../world/world.ts";
+import { explainSilence } from "../connect/explain-no-quorum.ts";
+import { demandClient } from "../connect/ask-health.ts";
+import type { Records } from "./backup-lineage.ts";
+import { demandFreeLabel } from "./pin-backup.ts";
+import { storeBackup, type BackupJob } from "./store-backup.ts";
+import { verifyBackup, type Verified } from "./verify-backup.ts";
+import type { SharedForBackup } from "./shared-for-backup.ts";
 
 export interface TakeOptions extends Transfer {
   /** Whether to prove the backup. Default: as the cluster file says. */
@@ -133,7 +133,7 @@ function takesExtra({ backup }: Connection, { pin, allowStale, scheduled }: Take
 /** With `everyMember`, the members that answer at the URLs which they advertise are compared too. */
 async function withEveryMember(connection: Connection, world: Needs): Promise<Connection> {
   if (connection.everyMember !== true || specBehind(connection) !== undefined) return connection;
-  const { observeMembers } = await import("../../engine/observe/observe-members.js");
+  const { observeMembers } = await import("../../engine/observe/observe-members.ts");
   const seen = await observeMembers(connection, world);
   const members = seen.connection.members.filter(({ name }) => seen.observation.etcd[name] !== undefined);
   return members.length === 0 ? connection : { ...connection, members };

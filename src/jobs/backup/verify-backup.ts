@@ -1,21 +1,21 @@
 /** Proves a backup: reads every copy back from its vault, and restores it into a throw-away etcd. */
 import { rm } from "node:fs/promises";
 import { dirname, join } from "node:path";
-import type { Backup, Copy } from "../../data/backup/backup.js";
-import { fetchControlPlane } from "../../data/backup/control-plane-part.js";
-import { problemIn, stopIfAborted, type VaultProblem } from "../../data/backup/failure.js";
-import { fetchSnapshot, readContext, type Transfer } from "../../data/backup/fetch.js";
-import type { Proof } from "../../data/backup/manifest.js";
-import { folderOf, partsOf } from "../../data/backup/names.js";
-import { checkPart } from "../../data/backup/parts.js";
-import { compareWithManifest } from "../../data/backup/proof.js";
-import { recordProof } from "../../data/backup/record-proof.js";
-import { demandScratchRoom, scratchWalBytes } from "../../data/backup/scratch-room.js";
-import { compareV2Keys, fetchV2Keys } from "../../data/backup/v2-part.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import type { V2Key } from "../../adapters/etcd/cluster.js";
-import { inWorkFolder } from "../../base/files/work-folder.js";
-import type { BackupWorld } from "../../world/world.js";
+import type { Backup, Copy } from "../../data/backup/backup.ts";
+import { fetchControlPlane } from "../../data/backup/control-plane-part.ts";
+import { problemIn, stopIfAborted, type VaultProblem } from "../../data/backup/failure.ts";
+import { fetchSnapshot, readContext, type Transfer } from "../../data/backup/fetch.ts";
+import type { Proof } from "../../data/backup/manifest.ts";
+import { folderOf, partsOf } from "../../data/backup/names.ts";
+import { checkPart } from "../../data/backup/parts.ts";
+import { compareWithManifest } from "../../data/backup/proof.ts";
+import { recordProof } from "../../data/backup/record-proof.ts";
+import { demandScratchRoom, scratchWalBytes } from "../../data/backup/scratch-room.ts";
+import { compareV2Keys, fetchV2Keys } from "../../data/backup/v2-part.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import type { V2Key } from "../../adapters/etcd/cluster.ts";
+import { inWorkFolder } from "../../base/files/work-folder.ts";
+import type { BackupWorld } from "../../world/world.ts";
 
 export interface Verified {
   readonly name: string;

@@ -1,10 +1,10 @@
 import { existsSync } from "node:fs";
 import { resolve } from "node:path";
-import { proveSnapshot, type VerifiedSnapshot } from "./prove-snapshot.js";
-import { openBackups } from "../../world/open-backups.js";
-import type { Context } from "../connect/context.js";
-import type { ReadingChoice } from "../connect/snapshot/source-choice.js";
-import { withUnpacked } from "../connect/snapshot/unpacked.js";
+import { proveSnapshot, type VerifiedSnapshot } from "./prove-snapshot.ts";
+import { openBackups } from "../../world/open-backups.ts";
+import type { Context } from "../connect/context.ts";
+import type { ReadingChoice } from "../connect/snapshot/source-choice.ts";
+import { withUnpacked } from "../connect/snapshot/unpacked.ts";
 
 export interface VerifySnapshotOptions extends Pick<ReadingChoice, "skipHashCheck" | "onEvent"> {
   /** The path of a snapshot, a database or a data folder, also in a gz, zip or tar. */

@@ -1,10 +1,10 @@
-import type { Backup } from "../../data/backup/backup.js";
-import { readCatalogue } from "../../data/backup/catalogue.js";
-import { chooseBackup } from "../../data/backup/choose.js";
-import type { VaultProblem } from "../../data/backup/failure.js";
-import { verifyBackup, type Verified } from "./verify-backup.js";
-import type { Context } from "../connect/context.js";
-import { inTransfer, type JobOptions } from "../run/job.js";
+import type { Backup } from "../../data/backup/backup.ts";
+import { readCatalogue } from "../../data/backup/catalogue.ts";
+import { chooseBackup } from "../../data/backup/choose.ts";
+import type { VaultProblem } from "../../data/backup/failure.ts";
+import { verifyBackup, type Verified } from "./verify-backup.ts";
+import type { Context } from "../connect/context.ts";
+import { inTransfer, type JobOptions } from "../run/job.ts";
 
 export interface VerifyOptions extends JobOptions {
   /** A backup's name, number or label, "proven", or "latest", which is the default. */

@@ -1,5 +1,5 @@
 /** The certificates of a cluster as plain values. */
-import type { CertificateFacts } from "../../adapters/pki/authority.js";
+import type { CertificateFacts } from "../../adapters/pki/authority.ts";
 
 export interface CertificateRow extends CertificateFacts {
   /** What the certificate is for: "ca", "etcd1 server", "client root". */

@@ -1,7 +1,7 @@
-import type { Certificates } from "./certificate-rows.js";
-import { collectCertificates } from "./collect-certificates.js";
-import type { Context } from "../connect/context.js";
-import { warnOfCaChange } from "../run/missed-ca-change.js";
+import type { Certificates } from "./certificate-rows.ts";
+import { collectCertificates } from "./collect-certificates.ts";
+import type { Context } from "../connect/context.ts";
+import { warnOfCaChange } from "../run/missed-ca-change.ts";
 
 /** The certificates on this machine, on the hosts, and as served. */
 export const certificates = (context: Context): Promise<Certificates> =>

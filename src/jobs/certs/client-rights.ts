@@ -1,11 +1,11 @@
 /** The rights that `certs issue` is asked for, and those that its certificate then has. Pure. */
-import { adviceWord, byHand, quorate } from "../../base/errors/advice.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import type { AuthSpec, LiveUsers } from "../../cluster-file/auth-spec.js";
-import { grantText, parseGrant } from "../../cluster-file/grant.js";
-import type { Spec } from "../../cluster-file/spec.js";
-import { additionFor, obstacleTo, type UserAddition, type WantedRights } from "../../cluster-file/user-addition.js";
-import { isAuthOn } from "../../engine/observe/full-access.js";
+import { adviceWord, byHand, quorate } from "../../base/errors/advice.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import type { AuthSpec, LiveUsers } from "../../cluster-file/auth-spec.ts";
+import { grantText, parseGrant } from "../../cluster-file/grant.ts";
+import type { Spec } from "../../cluster-file/spec.ts";
+import { additionFor, obstacleTo, type UserAddition, type WantedRights } from "../../cluster-file/user-addition.ts";
+import { isAuthOn } from "../../engine/observe/full-access.ts";
 
 export interface RightsRequest {
   /** What its user may do, as in `auth.roles`, such as "readwrite /app/*". They become a role of that user. */

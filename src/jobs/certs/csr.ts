@@ -1,13 +1,13 @@
 import { dirname, join, relative, resolve } from "node:path";
-import { peerNameOf } from "../../adapters/pki/names.js";
-import { writeRequests, type CertificateRequest } from "../../adapters/pki/write-requests.js";
-import { invariant } from "../../base/errors/errors.js";
-import { parseSpecWithoutCertificates } from "../../cluster-file/load.js";
-import type { Spec, SuppliedPair } from "../../cluster-file/spec.js";
-import { demandNotKept } from "../../platforms/of-cluster.js";
-import { withExportErrors } from "../run/own-files.js";
-import { demandTls } from "../run/check-options.js";
-import type { Context } from "../connect/context.js";
+import { peerNameOf } from "../../adapters/pki/names.ts";
+import { writeRequests, type CertificateRequest } from "../../adapters/pki/write-requests.ts";
+import { invariant } from "../../base/errors/errors.ts";
+import { parseSpecWithoutCertificates } from "../../cluster-file/load.ts";
+import type { Spec, SuppliedPair } from "../../cluster-file/spec.ts";
+import { demandNotKept } from "../../platforms/of-cluster.ts";
+import { withExportErrors } from "../run/own-files.ts";
+import { demandTls } from "../run/check-options.ts";
+import type { Context } from "../connect/context.ts";
 
 export interface RequestOptions {
   /** The directory is created if it does not exist. */

@@ -1,16 +1,16 @@
 /** Which members refuse a revoked certificate, by the CRL on their hosts and the settings that they run with. */
-import type { Reachable } from "../../adapters/host/host.js";
-import { pkiFolder } from "../../adapters/pki/files.js";
-import { crlIn } from "../../adapters/pki/read-crl.js";
-import { readRevocations, unknownName, type RevokedCertificate } from "../../adapters/pki/revocation-record.js";
-import { namesText } from "../../base/errors/advice.js";
-import { quorateText } from "../../base/errors/instructions.js";
-import type { MemberSpec, Spec } from "../../cluster-file/spec.js";
-import { readCopies } from "../../engine/apply/exchange-records.js";
-import { startIn } from "../../engine/observe/member-start.js";
-import { keptUnitPath, trustPaths } from "../../engine/observe/question.js";
-import type { World } from "../../world/world.js";
-import type { Hosts } from "../run/survey/observe-hosts.js";
+import type { Reachable } from "../../adapters/host/host.ts";
+import { pkiFolder } from "../../adapters/pki/files.ts";
+import { crlIn } from "../../adapters/pki/read-crl.ts";
+import { readRevocations, unknownName, type RevokedCertificate } from "../../adapters/pki/revocation-record.ts";
+import { namesText } from "../../base/errors/advice.ts";
+import { quorateText } from "../../base/errors/instructions.ts";
+import type { MemberSpec, Spec } from "../../cluster-file/spec.ts";
+import { readCopies } from "../../engine/apply/exchange-records.ts";
+import { startIn } from "../../engine/observe/member-start.ts";
+import { keptUnitPath, trustPaths } from "../../engine/observe/question.ts";
+import type { World } from "../../world/world.ts";
+import type { Hosts } from "../run/survey/observe-hosts.ts";
 
 /** A version of etcd that reads every form of a CRL. */
 const anyForm = "3.5.0";

@@ -1,8 +1,8 @@
 import { resolve } from "node:path";
-import { exportCfsslNames } from "../../adapters/pki/export-files.js";
-import { demandNotKept } from "../../platforms/of-cluster.js";
-import type { Context } from "../connect/context.js";
-import { withSharedRecords, type AccessNote } from "../run/share-records.js";
+import { exportCfsslNames } from "../../adapters/pki/export-files.ts";
+import { demandNotKept } from "../../platforms/of-cluster.ts";
+import type { Context } from "../connect/context.ts";
+import { withSharedRecords, type AccessNote } from "../run/share-records.ts";
 
 /** Write the CA and the members' certificates into the folder `out`, under cfssl's names. @returns their paths */
 export async function exportCertificates(

@@ -1,17 +1,17 @@
 import { resolve } from "node:path";
-import { issueClient, type ClientRequest, type IssuedClient } from "../../adapters/pki/issue-client.js";
-import { issuedClients } from "../../adapters/pki/issued-clients.js";
-import { parseCertificate } from "../../base/tls/parse.js";
-import type { Spec } from "../../cluster-file/spec.js";
-import { acceptsWeakRoles, weakRolesRefused, weakRolesWarning } from "../../engine/observe/weak-roles.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import { demandNotKept } from "../../platforms/of-cluster.js";
-import { additionAskedFor, rightsOf, type ClientRights, type RightsRequest } from "./client-rights.js";
-import { demandTls } from "../run/check-options.js";
-import { withCurrentFile } from "../run/applied/applied-values.js";
-import { applyUser, specWith, usersNow } from "../up/provide-user.js";
-import type { Context } from "../connect/context.js";
-import { quorateText } from "../../base/errors/instructions.js";
+import { issueClient, type ClientRequest, type IssuedClient } from "../../adapters/pki/issue-client.ts";
+import { issuedClients } from "../../adapters/pki/issued-clients.ts";
+import { parseCertificate } from "../../base/tls/parse.ts";
+import type { Spec } from "../../cluster-file/spec.ts";
+import { acceptsWeakRoles, weakRolesRefused, weakRolesWarning } from "../../engine/observe/weak-roles.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { demandNotKept } from "../../platforms/of-cluster.ts";
+import { additionAskedFor, rightsOf, type ClientRights, type RightsRequest } from "./client-rights.ts";
+import { demandTls } from "../run/check-options.ts";
+import { withCurrentFile } from "../run/applied/applied-values.ts";
+import { applyUser, specWith, usersNow } from "../up/provide-user.ts";
+import type { Context } from "../connect/context.ts";
+import { quorateText } from "../../base/errors/instructions.ts";
 
 export interface IssueOptions extends ClientRequest, RightsRequest {
   /** The client's name in the records. */
@@ -39,8 +39,8 @@ async function issueFor(given: Context, context: Context, options: IssueOptions)
   const { name, grants, roles, ...request } = options;
   const ofFile = await context.readSpec();
   demandTls(ofFile, context.file);
-  const { addedUser } = await import("../run/applied/added-user.js");
-  const { writeUsers } = await import("../run/users-in-file.js");
+  const { addedUser } = await import("../run/applied/added-user.ts");
+  const { writeUsers } = await import("../run/users-in-file.ts");
   const now = await usersNow(context);
   const user = request.withoutCommonName === true ? "" : (request.commonName ?? name);
   const addition = additionAskedFor(ofFile, user, { grants, roles }, now.live);

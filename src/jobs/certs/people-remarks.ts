@@ -1,15 +1,15 @@
 /** What `certs` says about the certificates of operators: this machine's own, and those from `state export --for`. */
-import { issuedClients } from "../../adapters/pki/issued-clients.js";
-import { ownCertificateIn, personOf } from "../../adapters/pki/person.js";
-import { shareLeft } from "../../adapters/pki/validity.js";
-import { quorateText } from "../../base/errors/instructions.js";
-import { certificatesInPem } from "../../base/tls/parse.js";
-import type { Spec } from "../../cluster-file/spec.js";
-import { newExport, whyInvalid } from "../../engine/observe/own-certificate.js";
-import { ownEndProblems } from "../../engine/plan/hazards/own-certificate.js";
-import { adviceFor } from "../../platforms/of-cluster.js";
-import type { World } from "../../world/world.js";
-import type { CertificateRow } from "./certificate-rows.js";
+import { issuedClients } from "../../adapters/pki/issued-clients.ts";
+import { ownCertificateIn, personOf } from "../../adapters/pki/person.ts";
+import { shareLeft } from "../../adapters/pki/validity.ts";
+import { quorateText } from "../../base/errors/instructions.ts";
+import { certificatesInPem } from "../../base/tls/parse.ts";
+import type { Spec } from "../../cluster-file/spec.ts";
+import { newExport, whyInvalid } from "../../engine/observe/own-certificate.ts";
+import { ownEndProblems } from "../../engine/plan/hazards/own-certificate.ts";
+import { adviceFor } from "../../platforms/of-cluster.ts";
+import type { World } from "../../world/world.ts";
+import type { CertificateRow } from "./certificate-rows.ts";
 
 /** @returns by serial, for those that need a new export now or soon */
 export async function peopleRemarks(

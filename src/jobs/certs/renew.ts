@@ -1,13 +1,13 @@
-import { QuorateError } from "../../base/errors/errors.js";
-import type { Spec } from "../../cluster-file/spec.js";
-import { adviceFor, keptText, platformKeeps } from "../../platforms/of-cluster.js";
-import { makeChange } from "../run/change.js";
-import type { ChangeOptions } from "../run/options.js";
-import type { ChangeResult } from "../run/result.js";
-import { demandMembers, demandTls } from "../run/check-options.js";
-import type { Context } from "../connect/context.js";
-import type { ClientChoices } from "../../engine/plan/clients/scene.js";
-import { withAppliedFile } from "../run/applied/applied-context.js";
+import { QuorateError } from "../../base/errors/errors.ts";
+import type { Spec } from "../../cluster-file/spec.ts";
+import { adviceFor, keptText, platformKeeps } from "../../platforms/of-cluster.ts";
+import { makeChange } from "../run/change.ts";
+import type { ChangeOptions } from "../run/options.ts";
+import type { ChangeResult } from "../run/result.ts";
+import { demandMembers, demandTls } from "../run/check-options.ts";
+import type { Context } from "../connect/context.ts";
+import type { ClientChoices } from "../../engine/plan/clients/scene.ts";
+import { withAppliedFile } from "../run/applied/applied-context.ts";
 
 export interface RenewOptions extends ChangeOptions, Pick<ClientChoices, "clients"> {
   /** Default: all members. */

@@ -1,25 +1,25 @@
-import { certificatesIn } from "../../adapters/pki/pem.js";
-import type { Reason } from "../../adapters/pki/revocation-record.js";
-import { knownOf, revoke as putOnRecord, type Known, type Revocation } from "../../adapters/pki/revoke.js";
-import type { AskPassphrase } from "../../adapters/pki/secret.js";
-import { adviceWord } from "../../base/errors/advice.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import type { Spec } from "../../cluster-file/spec.js";
-import { demandNotKept } from "../../platforms/of-cluster.js";
-import type { World } from "../../world/world.js";
-import type { Context } from "../connect/context.js";
-import { applyQuestion, demandNotAborted, makeChange } from "../run/change.js";
-import { demandTls } from "../run/check-options.js";
-import { obtainConsent } from "../run/consent.js";
-import type { Allowances } from "../run/options.js";
-import { hasEnded, type ChangeResult } from "../run/result.js";
-import { changeTrust, noteAccess, type AccessNote } from "../run/share-records.js";
-import { findCertificates, type FoundCertificate } from "./collect-certificates.js";
-import { checkOwnCertificate, revokedPeople } from "./revoked-holders.js";
-import { shutOut } from "./shut-out.js";
-import { demandRealRun, type TrustOptions } from "./trust-options.js";
-import { unrecordedCertificates } from "./unrecorded-certificates.js";
-import { withAppliedFile } from "../run/applied/applied-context.js";
+import { certificatesIn } from "../../adapters/pki/pem.ts";
+import type { Reason } from "../../adapters/pki/revocation-record.ts";
+import { knownOf, revoke as putOnRecord, type Known, type Revocation } from "../../adapters/pki/revoke.ts";
+import type { AskPassphrase } from "../../adapters/pki/secret.ts";
+import { adviceWord } from "../../base/errors/advice.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import type { Spec } from "../../cluster-file/spec.ts";
+import { demandNotKept } from "../../platforms/of-cluster.ts";
+import type { World } from "../../world/world.ts";
+import type { Context } from "../connect/context.ts";
+import { applyQuestion, demandNotAborted, makeChange } from "../run/change.ts";
+import { demandTls } from "../run/check-options.ts";
+import { obtainConsent } from "../run/consent.ts";
+import type { Allowances } from "../run/options.ts";
+import { hasEnded, type ChangeResult } from "../run/result.ts";
+import { changeTrust, noteAccess, type AccessNote } from "../run/share-records.ts";
+import { findCertificates, type FoundCertificate } from "./collect-certificates.ts";
+import { checkOwnCertificate, revokedPeople } from "./revoked-holders.ts";
+import { shutOut } from "./shut-out.ts";
+import { demandRealRun, type TrustOptions } from "./trust-options.ts";
+import { unrecordedCertificates } from "./unrecorded-certificates.ts";
+import { withAppliedFile } from "../run/applied/applied-context.ts";
 
 export interface RevokeOptions extends TrustOptions, Pick<Allowances, "acceptDowntime"> {
   /** The name of a client or member, "root", or a serial. */

@@ -1,15 +1,15 @@
 /** Whom the revocation of an operator's certificate concerns, and what that holder keeps. */
-import type { Person } from "../../adapters/pki/authority.js";
-import { issuedClients } from "../../adapters/pki/issued-clients.js";
-import { rootCommonName } from "../../adapters/pki/names.js";
-import { ownCertificateIn, personOf } from "../../adapters/pki/person.js";
-import type { Revocation } from "../../adapters/pki/revoke.js";
-import { byHand, onlyIf, otherwise, quorate } from "../../base/errors/advice.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import { quorateText } from "../../base/errors/instructions.js";
-import { certificatesInPem } from "../../base/tls/parse.js";
-import type { Spec } from "../../cluster-file/spec.js";
-import { adviceFor } from "../../platforms/of-cluster.js";
+import type { Person } from "../../adapters/pki/authority.ts";
+import { issuedClients } from "../../adapters/pki/issued-clients.ts";
+import { rootCommonName } from "../../adapters/pki/names.ts";
+import { ownCertificateIn, personOf } from "../../adapters/pki/person.ts";
+import type { Revocation } from "../../adapters/pki/revoke.ts";
+import { byHand, onlyIf, otherwise, quorate } from "../../base/errors/advice.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { quorateText } from "../../base/errors/instructions.ts";
+import { certificatesInPem } from "../../base/tls/parse.ts";
+import type { Spec } from "../../cluster-file/spec.ts";
+import { adviceFor } from "../../platforms/of-cluster.ts";
 
 /**
  * To be called before the question, since a revocation cannot be undone.

@@ -1,21 +1,21 @@
-import { withHostClocks } from "../../adapters/pki/host-clocks.js";
-import { demandFormerKey, demandOwnCa, isRotating, makeNextCa, makeSuccessor } from "../../adapters/pki/next-ca.js";
-import { recordEndorsements } from "../../adapters/records/shared/cache.js";
-import { parseSpec, readFileText } from "../../cluster-file/load.js";
-import { demandCurrentFile } from "../../cluster-file/replacements.js";
-import type { Spec } from "../../cluster-file/spec.js";
-import { demandNotKept } from "../../platforms/of-cluster.js";
-import { withoutSuppliedCa } from "./without-supplied-ca.js";
-import { whileLocked } from "../run/locking.js";
-import { changeTrust, noteAccess } from "../run/share-records.js";
-import { applyQuestion, demandNotAborted, makeChange, type Change } from "../run/change.js";
-import type { Allowances } from "../run/options.js";
-import type { ChangeResult } from "../run/result.js";
-import { demandTls } from "../run/check-options.js";
-import { obtainConsent } from "../run/consent.js";
-import type { Context } from "../connect/context.js";
-import { demandRealRun, type TrustOptions } from "./trust-options.js";
-import { withAppliedFile } from "../run/applied/applied-context.js";
+import { withHostClocks } from "../../adapters/pki/host-clocks.ts";
+import { demandFormerKey, demandOwnCa, isRotating, makeNextCa, makeSuccessor } from "../../adapters/pki/next-ca.ts";
+import { recordEndorsements } from "../../adapters/records/shared/cache.ts";
+import { parseSpec, readFileText } from "../../cluster-file/load.ts";
+import { demandCurrentFile } from "../../cluster-file/replacements.ts";
+import type { Spec } from "../../cluster-file/spec.ts";
+import { demandNotKept } from "../../platforms/of-cluster.ts";
+import { withoutSuppliedCa } from "./without-supplied-ca.ts";
+import { whileLocked } from "../run/locking.ts";
+import { changeTrust, noteAccess } from "../run/share-records.ts";
+import { applyQuestion, demandNotAborted, makeChange, type Change } from "../run/change.ts";
+import type { Allowances } from "../run/options.ts";
+import type { ChangeResult } from "../run/result.ts";
+import { demandTls } from "../run/check-options.ts";
+import { obtainConsent } from "../run/consent.ts";
+import type { Context } from "../connect/context.ts";
+import { demandRealRun, type TrustOptions } from "./trust-options.ts";
+import { withAppliedFile } from "../run/applied/applied-context.ts";
 
 export interface RotateCaOptions extends TrustOptions, Pick<Allowances, "dropOldCa" | "acceptDowntime"> {
   /** Also replace a CA that the cluster file supplies. That file is edited, and the CA's own files stay as they are. */

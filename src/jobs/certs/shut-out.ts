@@ -1,17 +1,17 @@
 /** What a CRL leaves to the holder of a key: its open connections, and the password that was exported with it. */
-import type { Reason } from "../../adapters/pki/revocation-record.js";
-import { repeating } from "../../base/errors/advice.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import type { ClientName } from "../../cluster-file/clients/client-kind.js";
-import { certificateNameOf, clientKinds } from "../../cluster-file/clients/every-kind.js";
-import { startsMember } from "../../engine/plan/hazards/stop-effects.js";
-import type { Plan, Problem } from "../../engine/plan/plan.js";
-import { adviceFor } from "../../platforms/of-cluster.js";
-import { applyQuestion, makeChange } from "../run/change.js";
-import type { ChangeOptions, DowntimeOptions } from "../run/options.js";
-import { restart } from "../up/restart.js";
-import { hasEnded, type ChangeResult } from "../run/result.js";
-import type { Context } from "../connect/context.js";
+import type { Reason } from "../../adapters/pki/revocation-record.ts";
+import { repeating } from "../../base/errors/advice.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import type { ClientName } from "../../cluster-file/clients/client-kind.ts";
+import { certificateNameOf, clientKinds } from "../../cluster-file/clients/every-kind.ts";
+import { startsMember } from "../../engine/plan/hazards/stop-effects.ts";
+import type { Plan, Problem } from "../../engine/plan/plan.ts";
+import { adviceFor } from "../../platforms/of-cluster.ts";
+import { applyQuestion, makeChange } from "../run/change.ts";
+import type { ChangeOptions, DowntimeOptions } from "../run/options.ts";
+import { restart } from "../up/restart.ts";
+import { hasEnded, type ChangeResult } from "../run/result.ts";
+import type { Context } from "../connect/context.ts";
 
 /**
  * Ends the open connections, unless the certificate is only superseded. A leaked key also takes its password along.

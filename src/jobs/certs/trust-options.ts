@@ -1,6 +1,6 @@
 /** Revoking and rotating change the operator's records first and plan from these, so they have no dry run. */
-import { QuorateError } from "../../base/errors/errors.js";
-import type { ChangeOptions } from "../run/options.js";
+import { QuorateError } from "../../base/errors/errors.ts";
+import type { ChangeOptions } from "../run/options.ts";
 
 export type TrustOptions = Omit<ChangeOptions, "dryRun">;
 

@@ -1,17 +1,17 @@
 /** Releases up to 0.4.0 kept no serials of the certificates that they renewed. The journals still show the renewals. */
-import { pkiFolder } from "../../adapters/pki/files.js";
-import { issuedMembers } from "../../adapters/pki/issued-members.js";
-import { readableCertificates } from "../../adapters/pki/leaf-certificate.js";
-import { validityOf } from "../../adapters/pki/pem.js";
-import { issuedAt, wholeSecond, type Validity } from "../../adapters/pki/validity.js";
-import { byHand, quorate } from "../../base/errors/advice.js";
-import type { Spec } from "../../cluster-file/spec.js";
-import { stepId } from "../../engine/apply/events.js";
-import { parseJournal } from "../../engine/apply/journal.js";
-import type { Problem } from "../../engine/plan/plan.js";
-import { adviceFor } from "../../platforms/of-cluster.js";
-import type { World } from "../../world/world.js";
-import { journalsOfOperator, type Journals } from "../run/journals.js";
+import { pkiFolder } from "../../adapters/pki/files.ts";
+import { issuedMembers } from "../../adapters/pki/issued-members.ts";
+import { readableCertificates } from "../../adapters/pki/leaf-certificate.ts";
+import { validityOf } from "../../adapters/pki/pem.ts";
+import { issuedAt, wholeSecond, type Validity } from "../../adapters/pki/validity.ts";
+import { byHand, quorate } from "../../base/errors/advice.ts";
+import type { Spec } from "../../cluster-file/spec.ts";
+import { stepId } from "../../engine/apply/events.ts";
+import { parseJournal } from "../../engine/apply/journal.ts";
+import type { Problem } from "../../engine/plan/plan.ts";
+import { adviceFor } from "../../platforms/of-cluster.ts";
+import type { World } from "../../world/world.ts";
+import { journalsOfOperator, type Journals } from "../run/journals.ts";
 
 interface Renewal {
   readonly member: string;

@@ -1,12 +1,12 @@
 /** The text of a cluster file whose supplied CA is replaced by one that quorate has created. Pure. */
 import { dirname, relative } from "node:path";
 import { isMap, isScalar, visit } from "yaml";
-import { parseYaml } from "../../base/files/yaml.js";
-import { allowedPeerName } from "../../adapters/pki/names.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import { again, byHand } from "../../base/errors/advice.js";
-import { withLineFeeds } from "../../base/files/user-text.js";
-import type { Spec, SuppliedPair } from "../../cluster-file/spec.js";
+import { parseYaml } from "../../base/files/yaml.ts";
+import { allowedPeerName } from "../../adapters/pki/names.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { again, byHand } from "../../base/errors/advice.ts";
+import { withLineFeeds } from "../../base/files/user-text.ts";
+import type { Spec, SuppliedPair } from "../../cluster-file/spec.ts";
 
 export interface ClusterFileEdit {
   /** The other fields keep their order and their comments. */

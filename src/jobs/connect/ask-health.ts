@@ -1,14 +1,14 @@
 /** Checks that use only the members' API. They change nothing and issue no certificate. */
-import { byHand, quorate } from "../../base/errors/advice.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import type { ConnectionHealth } from "../../engine/observe/endpoint-health.js";
-import { compareHashes, type HashComparison } from "../../engine/observe/hashes.js";
-import { isSound, proveHealth, type Endpoints } from "../../engine/observe/health.js";
-import { endpointsIn, servingUrl, type EndpointObservation } from "../../engine/observe/observation.js";
-import { observeEndpoint, perMember, withPublished } from "../../engine/observe/observe.js";
-import { withFormer } from "../../cluster-file/former-members.js";
-import { needsRecordedClient, specBehind, type Connection } from "../../cluster-file/connection.js";
-import type { ConnectionWorld } from "../../world/world.js";
+import { byHand, quorate } from "../../base/errors/advice.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import type { ConnectionHealth } from "../../engine/observe/endpoint-health.ts";
+import { compareHashes, type HashComparison } from "../../engine/observe/hashes.ts";
+import { isSound, proveHealth, type Endpoints } from "../../engine/observe/health.ts";
+import { endpointsIn, servingUrl, type EndpointObservation } from "../../engine/observe/observation.ts";
+import { observeEndpoint, perMember, withPublished } from "../../engine/observe/observe.ts";
+import { withFormer } from "../../cluster-file/former-members.ts";
+import { needsRecordedClient, specBehind, type Connection } from "../../cluster-file/connection.ts";
+import type { ConnectionWorld } from "../../world/world.ts";
 
 /** The members' API, from `openClusterApi` or `openWorld`. */
 type Api = Pick<ConnectionWorld, "cluster" | "authority" | "ledger" | "clock">;
@@ -20,14 +20,14 @@ type Api = Pick<ConnectionWorld, "cluster" | "authority" | "ledger" | "clock">;
  */
 export async function health(connection: Connection, api: Api, deadline?: number): Promise<ConnectionHealth> {
   if (specBehind(connection) === undefined)
-    return (await import("./endpoint-checks.js")).endpointHealth(connection, api, deadline);
+    return (await import("./endpoint-checks.ts")).endpointHealth(connection, api, deadline);
   await demandClient(connection, api);
   const proved = await proveHealth(connection, api.cluster, deadline);
   const silent = proved.members.filter(({ status }) => status === undefined);
   const elsewhere = await endpointsElsewhere(connection, api, silent);
   const found = elsewhere === undefined ? proved : await proveHealth(elsewhere, api.cluster, deadline);
   if (await isSound(found, api.cluster)) return found;
-  const { verdictOnHealth } = await import("./health-verdict.js");
+  const { verdictOnHealth } = await import("./health-verdict.ts");
   return { ...found, verdict: await verdictOnHealth(connection, api, found, deadline) };
 }
 
@@ -37,7 +37,7 @@ export async function health(connection: Connection, api: Api, deadline?: number
  */
 export async function hashCheck(connection: Connection, api: Api): Promise<HashComparison> {
   if (specBehind(connection) === undefined)
-    return (await import("./endpoint-checks.js")).endpointHashes(connection, api);
+    return (await import("./endpoint-checks.ts")).endpointHashes(connection, api);
   await demandClient(connection, api);
   const compared = await compareHashes(connection, api.cluster, api.clock);
   const silent = compared.members.filter(({ memberId }) => memberId === undefined);

@@ -1,10 +1,10 @@
-import type { Connection } from "../../cluster-file/connection.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import { asEtcdError, type Member } from "../../adapters/etcd/cluster.js";
-import type { Bytes } from "../../adapters/etcd/keys/bytes.js";
-import type { KeySet } from "../../data/keys/key-set.js";
-import { livingKeys } from "../../data/keys/living-keys.js";
-import type { World } from "../../world/world.js";
+import type { Connection } from "../../cluster-file/connection.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { asEtcdError, type Member } from "../../adapters/etcd/cluster.ts";
+import type { Bytes } from "../../adapters/etcd/keys/bytes.ts";
+import type { KeySet } from "../../data/keys/key-set.ts";
+import { livingKeys } from "../../data/keys/living-keys.ts";
+import type { World } from "../../world/world.ts";
 
 /** The first member that answers a linearizable read, and so is up to date. @throws QuorateError E_NO_QUORUM */
 export function currentMember(connection: Connection, { cluster }: Pick<World, "cluster">): Promise<Member> {

@@ -1,17 +1,17 @@
 /** Where a job learns which cluster it is for: from a file of either kind, or from a connection that the caller makes. */
 import { existsSync } from "node:fs";
 import { resolve } from "node:path";
-import { openLedger } from "../../adapters/records/folder-ledger.js";
-import { asHealed } from "../../adapters/records/healing.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import { byHand, joined } from "../../base/errors/advice.js";
-import { specBehind, type Connection } from "../../cluster-file/connection.js";
-import { readConnectionFile, type ConnectionReading } from "../../cluster-file/load-connection.js";
-import { needsHosts } from "../../cluster-file/needs-hosts.js";
-import type { Spec } from "../../cluster-file/spec.js";
-import type { ClusterOptions, Context } from "./context.js";
-import { repairSpecOf } from "./machines/repair-spec.js";
-import { withMembersFound } from "./workload/of-file.js";
+import { openLedger } from "../../adapters/records/folder-ledger.ts";
+import { asHealed } from "../../adapters/records/healing.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { byHand, joined } from "../../base/errors/advice.ts";
+import { specBehind, type Connection } from "../../cluster-file/connection.ts";
+import { readConnectionFile, type ConnectionReading } from "../../cluster-file/load-connection.ts";
+import { needsHosts } from "../../cluster-file/needs-hosts.ts";
+import type { Spec } from "../../cluster-file/spec.ts";
+import type { ClusterOptions, Context } from "./context.ts";
+import { repairSpecOf } from "./machines/repair-spec.ts";
+import { withMembersFound } from "./workload/of-file.ts";
 
 export interface Access {
   /** Makes the connection that is used instead of the file. */

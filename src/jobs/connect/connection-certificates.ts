@@ -1,11 +1,11 @@
 /** The certificates that a connection alone shows: those of the members' client ports, its own, and their CAs. */
 import type { X509Certificate } from "node:crypto";
-import { healthDeadline } from "../../engine/observe/health.js";
-import type { SeenMembers } from "../../engine/observe/identify-members.js";
-import type { ConnectionWorld } from "../../world/world.js";
-import { readServedCertificates } from "./served-certificates.js";
-import { certificatesInPem } from "../../base/tls/parse.js";
-import { isSignedBy } from "../../base/tls/issuer.js";
+import { healthDeadline } from "../../engine/observe/health.ts";
+import type { SeenMembers } from "../../engine/observe/identify-members.ts";
+import type { ConnectionWorld } from "../../world/world.ts";
+import { readServedCertificates } from "./served-certificates.ts";
+import { certificatesInPem } from "../../base/tls/parse.ts";
+import { isSignedBy } from "../../base/tls/issuer.ts";
 
 export interface ConnectionCertificates {
   /** By member. One that was not seen, or has no TLS, has none. */

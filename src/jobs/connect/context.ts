@@ -1,13 +1,13 @@
 /** What every job gets: the cluster file, and the outside things, which are open only while the job needs them. */
-import type { Connection } from "../../cluster-file/connection.js";
-import type { UserLogin } from "../../cluster-file/login.js";
-import type { Spec } from "../../cluster-file/spec.js";
-import type { StoreOptions } from "../../data/backup/store.js";
-import type { QuorateError } from "../../base/errors/errors.js";
-import type { ClusterApi } from "../../world/open-cluster-api.js";
-import type { OpenOptions } from "../../world/open-options.js";
-import type { BackupWorld, ConnectedWorld, World } from "../../world/world.js";
-import type { Decide } from "../run/prepared.js";
+import type { Connection } from "../../cluster-file/connection.ts";
+import type { UserLogin } from "../../cluster-file/login.ts";
+import type { Spec } from "../../cluster-file/spec.ts";
+import type { StoreOptions } from "../../data/backup/store.ts";
+import type { QuorateError } from "../../base/errors/errors.ts";
+import type { ClusterApi } from "../../world/open-cluster-api.ts";
+import type { OpenOptions } from "../../world/open-options.ts";
+import type { BackupWorld, ConnectedWorld, World } from "../../world/world.ts";
+import type { Decide } from "../run/prepared.ts";
 
 /** What all calls on one cluster share. */
 export interface ClusterOptions extends Pick<

@@ -1,18 +1,18 @@
 /** The checks of health and hashes without a cluster file, where only the ID in an answer tells whose it is. */
-import { adviceFor } from "../../platforms/of-cluster.js";
-import { byHand, quorate } from "../../base/errors/advice.js";
-import { ifEtcdFails, isProxyListing, type Cluster, type ListedMember } from "../../adapters/etcd/cluster.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import type { Connection, MemberEndpoint } from "../../cluster-file/connection.js";
-import { withMembers, type ConnectionHealth } from "../../engine/observe/endpoint-health.js";
-import { compareHashes, judgeHashes, type HashComparison, type MemberHash } from "../../engine/observe/hashes.js";
-import { healthDeadline, isSound, proveHealth, type Health } from "../../engine/observe/health.js";
-import type { SeenMembers } from "../../engine/observe/identify-members.js";
-import type { ServingEndpoint } from "../../engine/observe/observation.js";
-import { observeMembers } from "../../engine/observe/observe-members.js";
-import { verdictOnMembers } from "../../engine/diagnosis/verdict/observe-answers.js";
-import type { ConnectionWorld } from "../../world/world.js";
-import { verdictOnHealth } from "./health-verdict.js";
+import { adviceFor } from "../../platforms/of-cluster.ts";
+import { byHand, quorate } from "../../base/errors/advice.ts";
+import { ifEtcdFails, isProxyListing, type Cluster, type ListedMember } from "../../adapters/etcd/cluster.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import type { Connection, MemberEndpoint } from "../../cluster-file/connection.ts";
+import { withMembers, type ConnectionHealth } from "../../engine/observe/endpoint-health.ts";
+import { compareHashes, judgeHashes, type HashComparison, type MemberHash } from "../../engine/observe/hashes.ts";
+import { healthDeadline, isSound, proveHealth, type Health } from "../../engine/observe/health.ts";
+import type { SeenMembers } from "../../engine/observe/identify-members.ts";
+import type { ServingEndpoint } from "../../engine/observe/observation.ts";
+import { observeMembers } from "../../engine/observe/observe-members.ts";
+import { verdictOnMembers } from "../../engine/diagnosis/verdict/observe-answers.ts";
+import type { ConnectionWorld } from "../../world/world.ts";
+import { verdictOnHealth } from "./health-verdict.ts";
 
 type Api = Pick<ConnectionWorld, "cluster" | "authority" | "clock">;
 

@@ -1,10 +1,10 @@
 /** For any command on a connection: names a refused login, a missing permission, a bad certificate or a wrong port. */
-import { EtcdError } from "../../adapters/etcd/cluster.js";
-import { refusalIn } from "../../adapters/etcd/keys/error-names.js";
-import { QuorateError, QuorateErrors, type ErrorCode } from "../../base/errors/errors.js";
-import { needsRecordedClient, specBehind, type Connection } from "../../cluster-file/connection.js";
-import type { ConnectionWorld } from "../../world/world.js";
-import { askForCause, askForRefusal, isByHand } from "./explain-no-quorum.js";
+import { EtcdError } from "../../adapters/etcd/cluster.ts";
+import { refusalIn } from "../../adapters/etcd/keys/error-names.ts";
+import { QuorateError, QuorateErrors, type ErrorCode } from "../../base/errors/errors.ts";
+import { needsRecordedClient, specBehind, type Connection } from "../../cluster-file/connection.ts";
+import type { ConnectionWorld } from "../../world/world.ts";
+import { askForCause, askForRefusal, isByHand } from "./explain-no-quorum.ts";
 
 type Failure = QuorateError | EtcdError;
 
@@ -28,8 +28,8 @@ export async function explainAccess<Thrown>(
   const refusal = refusalIn(sign ?? "");
   if (refusal === undefined) return (await askForCause(suspect, connection, api)) ?? failure;
   // Every verb loads this file, and the judges are slow to load.
-  const { loginOf } = await import("../../engine/diagnosis/evidence/of-observation.js");
-  const { describeRefusal } = await import("../../engine/diagnosis/judges/of-access.js");
+  const { loginOf } = await import("../../engine/diagnosis/evidence/of-observation.ts");
+  const { describeRefusal } = await import("../../engine/diagnosis/judges/of-access.ts");
   const login = loginOf({ spec: connection, client });
   const { what, next } = describeRefusal(refusal, "etcd", login, specBehind(connection) !== undefined);
   return new QuorateError("E_AUTH_REFUSED", what, { found: sign, next, cause: suspect });

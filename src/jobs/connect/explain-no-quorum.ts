@@ -1,18 +1,18 @@
 /** Members that cannot be asked look like a cluster without a quorum. This replaces E_NO_QUORUM with the real cause. */
-import { byHand, quorate } from "../../base/errors/advice.js";
-import { adviceOf } from "../../base/errors/advised.js";
-import { QuorateError, type ErrorCode } from "../../base/errors/errors.js";
-import { specBehind, type Connection } from "../../cluster-file/connection.js";
-import type { Answers, Observed } from "../../engine/diagnosis/evidence/of-observation.js";
-import { explainCauses } from "../../engine/diagnosis/explain.js";
-import { tlsRefusalOf } from "../../engine/observe/failed-request.js";
-import { servingIn, type Observation } from "../../engine/observe/observation.js";
-import { observeEndpoint, perMember } from "../../engine/observe/observe.js";
-import { observeAnswers, verdictOn } from "../../engine/diagnosis/verdict/observe-answers.js";
-import { adviceFor } from "../../platforms/of-cluster.js";
-import type { ConnectionWorld } from "../../world/world.js";
-import { readServedCertificates } from "./served-certificates.js";
-import { certificatesInPem } from "../../base/tls/parse.js";
+import { byHand, quorate } from "../../base/errors/advice.ts";
+import { adviceOf } from "../../base/errors/advised.ts";
+import { QuorateError, type ErrorCode } from "../../base/errors/errors.ts";
+import { specBehind, type Connection } from "../../cluster-file/connection.ts";
+import type { Answers, Observed } from "../../engine/diagnosis/evidence/of-observation.ts";
+import { explainCauses } from "../../engine/diagnosis/explain.ts";
+import { tlsRefusalOf } from "../../engine/observe/failed-request.ts";
+import { servingIn, type Observation } from "../../engine/observe/observation.ts";
+import { observeEndpoint, perMember } from "../../engine/observe/observe.ts";
+import { observeAnswers, verdictOn } from "../../engine/diagnosis/verdict/observe-answers.ts";
+import { adviceFor } from "../../platforms/of-cluster.ts";
+import type { ConnectionWorld } from "../../world/world.ts";
+import { readServedCertificates } from "./served-certificates.ts";
+import { certificatesInPem } from "../../base/tls/parse.ts";
 
 /** Milliseconds per request: the members have had their time, and a refusal comes at once. */
 const timeoutMs = 2_000;
@@ -119,7 +119,7 @@ const isNoQuorum = (failure: unknown): failure is QuorateError =>
 
 /** @param needed the ID of a cause without which the others do not count */
 async function withCause(failure: Error, evidence: Observed, needed?: string): Promise<QuorateError | undefined> {
-  const { findConnectionCauses } = await import("../../engine/diagnosis/verdict/causes.js");
+  const { findConnectionCauses } = await import("../../engine/diagnosis/verdict/causes.ts");
   const causes = findConnectionCauses(evidence);
   if (!causes.some(({ id }) => needed === undefined || id === needed)) return undefined;
   const { text, ...instructions } = explainCauses(causes, "");

@@ -2,17 +2,17 @@
 import { existsSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import { resolve } from "node:path";
-import { checkSupplied } from "../../adapters/pki/supplied.js";
-import { QuorateError, QuorateErrors } from "../../base/errors/errors.js";
-import { specBehind, type Connection } from "../../cluster-file/connection.js";
-import type { Spec } from "../../cluster-file/spec.js";
-import { platformKeeps } from "../../platforms/of-cluster.js";
-import { explainAccess } from "./explain-access.js";
-import { explainExpiry, explainSilence } from "./explain-no-quorum.js";
-import { openBackups } from "../../world/open-backups.js";
-import { openClusterApi, openConnection, openWorld, type ConnectionApi } from "../../world/open.js";
-import { clusterSource, type Access } from "./cluster-source.js";
-import type { ClusterOptions, Context } from "./context.js";
+import { checkSupplied } from "../../adapters/pki/supplied.ts";
+import { QuorateError, QuorateErrors } from "../../base/errors/errors.ts";
+import { specBehind, type Connection } from "../../cluster-file/connection.ts";
+import type { Spec } from "../../cluster-file/spec.ts";
+import { platformKeeps } from "../../platforms/of-cluster.ts";
+import { explainAccess } from "./explain-access.ts";
+import { explainExpiry, explainSilence } from "./explain-no-quorum.ts";
+import { openBackups } from "../../world/open-backups.ts";
+import { openClusterApi, openConnection, openWorld, type ConnectionApi } from "../../world/open.ts";
+import { clusterSource, type Access } from "./cluster-source.ts";
+import type { ClusterOptions, Context } from "./context.ts";
 
 export interface ContextOptions extends ClusterOptions, Access {
   readonly command: string;

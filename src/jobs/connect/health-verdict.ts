@@ -1,12 +1,12 @@
 /** The verdict on a health check that has failed. It uses only the members' API, so that it waits for no host. */
-import type { Connection } from "../../cluster-file/connection.js";
-import { endpointAfter } from "../../engine/observe/failed-request.js";
-import type { Health } from "../../engine/observe/health.js";
-import type { EndpointObservation } from "../../engine/observe/observation.js";
-import { observeEndpoint, withPublished } from "../../engine/observe/observe.js";
-import { observeAnswers, verdictOn } from "../../engine/diagnosis/verdict/observe-answers.js";
-import type { ClusterVerdict } from "../../engine/observe/verdict.js";
-import type { ConnectionWorld } from "../../world/world.js";
+import type { Connection } from "../../cluster-file/connection.ts";
+import { endpointAfter } from "../../engine/observe/failed-request.ts";
+import type { Health } from "../../engine/observe/health.ts";
+import type { EndpointObservation } from "../../engine/observe/observation.ts";
+import { observeEndpoint, withPublished } from "../../engine/observe/observe.ts";
+import { observeAnswers, verdictOn } from "../../engine/diagnosis/verdict/observe-answers.ts";
+import type { ClusterVerdict } from "../../engine/observe/verdict.ts";
+import type { ConnectionWorld } from "../../world/world.ts";
 
 /** @param deadline milliseconds per request */
 export async function verdictOnHealth(

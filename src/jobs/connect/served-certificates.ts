@@ -1,7 +1,7 @@
 /** The certificates that a member's listeners present, trusted or not. */
-import { servedCertificate } from "../../adapters/pki/served.js";
-import type { MemberEndpoint } from "../../cluster-file/connection.js";
-import type { ClientPem, ConnectionWorld } from "../../world/world.js";
+import { servedCertificate } from "../../adapters/pki/served.ts";
+import type { MemberEndpoint } from "../../cluster-file/connection.ts";
+import type { ClientPem, ConnectionWorld } from "../../world/world.ts";
 
 /**
  * The peer port is asked too, since a member that has had no quorum since its start answers only there.

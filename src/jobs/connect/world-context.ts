@@ -1,12 +1,12 @@
 /** The context of a caller that has read the cluster file and opened a world itself, as `serve` has. */
 import { dirname } from "node:path";
-import { invariant } from "../../base/errors/errors.js";
-import type { Connection } from "../../cluster-file/connection.js";
-import { needsHosts } from "../../cluster-file/needs-hosts.js";
-import type { Spec } from "../../cluster-file/spec.js";
-import { connectedWorld } from "../../world/connected.js";
-import type { ConnectedWorld, World } from "../../world/world.js";
-import type { Context } from "./context.js";
+import { invariant } from "../../base/errors/errors.ts";
+import type { Connection } from "../../cluster-file/connection.ts";
+import { needsHosts } from "../../cluster-file/needs-hosts.ts";
+import type { Spec } from "../../cluster-file/spec.ts";
+import { connectedWorld } from "../../world/connected.ts";
+import type { ConnectedWorld, World } from "../../world/world.ts";
+import type { Context } from "./context.ts";
 
 /**
  * The world stays open. Jobs that need a world of another kind, such as one behind the fence, cannot use this context.

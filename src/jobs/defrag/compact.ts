@@ -1,9 +1,9 @@
-import { QuorateError } from "../../base/errors/errors.js";
-import { surveyDatabase } from "../run/survey/survey-database.js";
-import { maintain } from "../run/maintain.js";
-import type { ChangeOptions } from "../run/options.js";
-import type { ChangeResult } from "../run/result.js";
-import type { Context } from "../connect/context.js";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { surveyDatabase } from "../run/survey/survey-database.ts";
+import { maintain } from "../run/maintain.ts";
+import type { ChangeOptions } from "../run/options.ts";
+import type { ChangeResult } from "../run/result.ts";
+import type { Context } from "../connect/context.ts";
 
 export interface CompactOptions extends ChangeOptions {
   /** Number of the newest revisions to keep. Default: 1000. */

@@ -1,10 +1,10 @@
-import { QuorateError } from "../../base/errors/errors.js";
-import { usualThreshold, type DefragThreshold } from "../../engine/observe/database.js";
-import { surveyDatabase } from "../run/survey/survey-database.js";
-import { maintain } from "../run/maintain.js";
-import type { ChangeOptions, DowntimeOptions } from "../run/options.js";
-import type { ChangeResult } from "../run/result.js";
-import type { Context } from "../connect/context.js";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { usualThreshold, type DefragThreshold } from "../../engine/observe/database.ts";
+import { surveyDatabase } from "../run/survey/survey-database.ts";
+import { maintain } from "../run/maintain.ts";
+import type { ChangeOptions, DowntimeOptions } from "../run/options.ts";
+import type { ChangeResult } from "../run/result.ts";
+import type { Context } from "../connect/context.ts";
 
 export interface DefragOptions extends ChangeOptions, DowntimeOptions {
   /** Every member, even if little is free, or its version has known defragmentation bugs. */

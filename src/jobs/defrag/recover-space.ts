@@ -1,12 +1,12 @@
-import { isNearlyFull } from "../../engine/observe/database.js";
-import { observeListed } from "../../engine/observe/observe-listed.js";
-import { observeEndpoints } from "../../engine/observe/observe.js";
-import { surveyDatabase } from "../run/survey/survey-database.js";
-import { hasHosts, type Site } from "../../world/upkeep-world.js";
-import { maintain } from "../run/maintain.js";
-import type { ChangeOptions, DowntimeOptions } from "../run/options.js";
-import type { ChangeResult } from "../run/result.js";
-import type { Context } from "../connect/context.js";
+import { isNearlyFull } from "../../engine/observe/database.ts";
+import { observeListed } from "../../engine/observe/observe-listed.ts";
+import { observeEndpoints } from "../../engine/observe/observe.ts";
+import { surveyDatabase } from "../run/survey/survey-database.ts";
+import { hasHosts, type Site } from "../../world/upkeep-world.ts";
+import { maintain } from "../run/maintain.ts";
+import type { ChangeOptions, DowntimeOptions } from "../run/options.ts";
+import type { ChangeResult } from "../run/result.ts";
+import type { Context } from "../connect/context.ts";
 
 export interface RecoverSpaceOptions extends ChangeOptions, DowntimeOptions {
   /** Number of the newest revisions to keep. Default: none. */

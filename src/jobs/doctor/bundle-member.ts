@@ -12,7 +12,7 @@ import {
   texts,
   time,
   word,
-} from "./bundle-values.js";
+} from "./bundle-values.ts";
 
 const mostEvents = 20_000;
 

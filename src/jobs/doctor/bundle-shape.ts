@@ -1,7 +1,7 @@
 /** The shape of the evidence in a bundle, which may come from anyone. A later quorate may add fields. */
 import { z } from "zod";
-import { memberStates } from "../../engine/triage/wreck.js";
-import { member } from "./bundle-member.js";
+import { memberStates } from "../../engine/triage/wreck.ts";
+import { member } from "./bundle-member.ts";
 import {
   certificate,
   counter,
@@ -14,7 +14,7 @@ import {
   texts,
   time,
   word,
-} from "./bundle-values.js";
+} from "./bundle-values.ts";
 
 const urls = z.array(z.string());
 const amount = z.number().nonnegative().optional();

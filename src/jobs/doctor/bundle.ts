@@ -1,11 +1,11 @@
 /** The evidence in a file, so that it can be judged elsewhere. */
-import { byHand, withoutCluster } from "../../base/errors/advice.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import type { Remedy } from "../../base/errors/remedy.js";
-import { mebibyte, readBounded, whyUnreadable } from "../../base/files/bounded-file.js";
-import { parseRecord, recordText } from "../../base/files/record-format.js";
-import type { ClusterEvidence } from "../../engine/diagnosis/evidence/cluster-evidence.js";
-import { platformInReleased } from "../../platforms/kubeadm/released.js";
+import { byHand, withoutCluster } from "../../base/errors/advice.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import type { Remedy } from "../../base/errors/remedy.ts";
+import { mebibyte, readBounded, whyUnreadable } from "../../base/files/bounded-file.ts";
+import { parseRecord, recordText } from "../../base/files/record-format.ts";
+import type { ClusterEvidence } from "../../engine/diagnosis/evidence/cluster-evidence.ts";
+import { platformInReleased } from "../../platforms/kubeadm/released.ts";
 
 const kind = "bundle of doctor";
 const mostBytes = 32 * mebibyte;
@@ -23,7 +23,7 @@ export async function readBundle(path: string): Promise<ClusterEvidence> {
   const { value } = parseRecord(kind, text, path);
   if (value === undefined) throw damagedBundle(path, "it is cut, nested too deeply, or not JSON");
   const { evidence } = value as { readonly evidence?: unknown };
-  const { evidenceShape } = await import("./bundle-shape.js");
+  const { evidenceShape } = await import("./bundle-shape.ts");
   const [issue] = evidenceShape.safeParse(evidence).error?.issues ?? [];
   if (issue !== undefined) throw damagedBundle(path, `${["evidence", ...issue.path].join(".")}: ${issue.message}`);
   return withPlatform(evidence as ClusterEvidence);

@@ -1,9 +1,9 @@
 /** A member that does not respond uses up the deadline of its status, and that of its certificates. So both run at once. */
-import { within } from "../../base/time/within.js";
-import { specBehind, type Connection, type MemberEndpoint } from "../../cluster-file/connection.js";
-import type { ServedEvidence } from "../../engine/diagnosis/evidence/api-evidence.js";
-import type { ConnectionWorld } from "../../world/world.js";
-import { portMs, presentedCertificates } from "./read-certificates.js";
+import { within } from "../../base/time/within.ts";
+import { specBehind, type Connection, type MemberEndpoint } from "../../cluster-file/connection.ts";
+import type { ServedEvidence } from "../../engine/diagnosis/evidence/api-evidence.ts";
+import type { ConnectionWorld } from "../../world/world.ts";
+import { portMs, presentedCertificates } from "./read-certificates.ts";
 
 /** Gives the reading of these ports that has begun already, or else begins one. */
 export type CertificateReader = (endpoint: MemberEndpoint) => Promise<ServedEvidence | undefined>;

@@ -1,22 +1,22 @@
 /** Asks doctor's sources at the same time: the cluster, the hosts, and the operator's files. */
-import { adviceWord } from "../../base/errors/advice.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import { specBehind, type Connection } from "../../cluster-file/connection.js";
-import { clusterTargetOf, type ClusterTarget } from "../../cluster-file/target.js";
-import { accessToFiles, withVaults } from "../../engine/diagnosis/evidence/access.js";
-import type { ClusterEvidence } from "../../engine/diagnosis/evidence/cluster-evidence.js";
-import { withCollected, type Collected } from "../../engine/diagnosis/evidence/merge.js";
-import { pullRecordsBriefly } from "../../engine/apply/exchange-records.js";
-import { warnOfCaChange } from "../run/missed-ca-change.js";
-import type { Context } from "../connect/context.js";
-import { lastSearches } from "../connect/machines/searches.js";
-import { idleHealing } from "../status/idle-healing.js";
-import type { Examination } from "./examination.js";
-import { examineFiles } from "./examine-files.js";
-import type { ExaminedOverSsh } from "./examine-ssh.js";
-import type { ExaminedTargets } from "./hosts/examine-targets.js";
-import { hasOtherSources, timeOf, type DoctorOptions } from "./options.js";
-import { SamplingEnd } from "./sampling-end.js";
+import { adviceWord } from "../../base/errors/advice.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { specBehind, type Connection } from "../../cluster-file/connection.ts";
+import { clusterTargetOf, type ClusterTarget } from "../../cluster-file/target.ts";
+import { accessToFiles, withVaults } from "../../engine/diagnosis/evidence/access.ts";
+import type { ClusterEvidence } from "../../engine/diagnosis/evidence/cluster-evidence.ts";
+import { withCollected, type Collected } from "../../engine/diagnosis/evidence/merge.ts";
+import { pullRecordsBriefly } from "../../engine/apply/exchange-records.ts";
+import { warnOfCaChange } from "../run/missed-ca-change.ts";
+import type { Context } from "../connect/context.ts";
+import { lastSearches } from "../connect/machines/searches.ts";
+import { idleHealing } from "../status/idle-healing.ts";
+import type { Examination } from "./examination.ts";
+import { examineFiles } from "./examine-files.ts";
+import type { ExaminedOverSsh } from "./examine-ssh.ts";
+import type { ExaminedTargets } from "./hosts/examine-targets.ts";
+import { hasOtherSources, timeOf, type DoctorOptions } from "./options.ts";
+import { SamplingEnd } from "./sampling-end.ts";
 
 interface Collecting extends DoctorOptions {
   readonly isForRepair?: true;
@@ -76,11 +76,11 @@ async function askCluster(
   since: number | undefined,
 ): Promise<Asked> {
   if (specBehind(connection) === undefined) {
-    const { examineWithoutFile } = await import("./examine-without-file.js");
+    const { examineWithoutFile } = await import("./examine-without-file.ts");
     const evidence = await examineWithoutFile(context, connection, { ...options, sinceMs: reachMs(since) });
     return { evidence, healing: await idleHealing(connection, context.file) };
   }
-  const { examineCluster } = await import("./examine-cluster.js");
+  const { examineCluster } = await import("./examine-cluster.ts");
   // The command line has put the file into the words already.
   const fileFlag =
     context.file === "cluster.yaml" || connection.words?.includes(context.file) === true
@@ -88,7 +88,7 @@ async function askCluster(
       : ` -f ${adviceWord(context.file)}`;
   return context.inWorld({ observing: true, connectSeconds }, async (spec, world) => {
     const asksClients = spec.clients !== undefined && options.leavesOutClients !== true;
-    const clients = asksClients ? await import("./examine-clients.js") : undefined;
+    const clients = asksClients ? await import("./examine-clients.ts") : undefined;
     // doctor does not wait for a host that hangs, so neither does this.
     const pulling = pullRecordsBriefly({ spec, world });
     const examining = examineCluster(spec, world, { ...options, fileFlag, sinceMs: reachMs(since) });
@@ -108,7 +108,7 @@ export async function askHosts(
   since: number | undefined,
 ): Promise<ExaminedOverSsh | undefined> {
   if (ssh.length === 0) return undefined;
-  const { examineSsh } = await import("./examine-ssh.js");
+  const { examineSsh } = await import("./examine-ssh.ts");
   return examineSsh(context, { ssh, unit, become, sinceMs: reachMs(since) });
 }
 
@@ -122,13 +122,13 @@ async function askPlaces(
   const sinceMs = reachMs(since);
   if (target?.kind === "this-machine") {
     samplingEnd.awaitHosts(1);
-    return (await import("./examine-here.js")).examineHere(target.id, { sinceMs, samplingEnd });
+    return (await import("./examine-here.ts")).examineHere(target.id, { sinceMs, samplingEnd });
   }
   const request = target?.kind === "machines" ? target.machines.request : undefined;
   if (request === undefined) return undefined;
   samplingEnd.awaitHosts(request.ssh.length);
   const found = isJustFound === true ? lastSearches.get(request) : undefined;
-  return (await import("./examine-ssh.js")).examineSsh(context, { ...request, sinceMs, samplingEnd, found });
+  return (await import("./examine-ssh.ts")).examineSsh(context, { ...request, sinceMs, samplingEnd, found });
 }
 
 /** Adds what the hosts and the operator's files have shown. */
@@ -140,8 +140,8 @@ export async function withExamined(
   const examined = targets.filter((one) => one !== undefined);
   if (examined.length === 0) return ofFiles.reduce(withCollected, known);
   const [{ collectedOnHosts }, { withTriedEdits }] = await Promise.all([
-    import("./host-members.js"),
-    import("./tried-edits.js"),
+    import("./host-members.ts"),
+    import("./tried-edits.ts"),
   ]);
   const ofHosts = examined.map(({ hosts, sources }): Collected => {
     const collected = collectedOnHosts(hosts, Date.now());

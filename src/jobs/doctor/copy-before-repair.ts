@@ -1,10 +1,10 @@
 /** A snapshot before a repair. It is no backup: a restore must never choose the state of a fault by itself. */
-import { EtcdError, type Cluster } from "../../adapters/etcd/cluster.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import type { Transfer } from "../../data/backup/fetch.js";
-import { watchedSnapshot } from "../../data/backup/watched-snapshot.js";
-import type { StatusEvidence } from "../../engine/diagnosis/evidence/api-evidence.js";
-import type { ClusterEvidence } from "../../engine/diagnosis/evidence/cluster-evidence.js";
+import { EtcdError, type Cluster } from "../../adapters/etcd/cluster.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import type { Transfer } from "../../data/backup/fetch.ts";
+import { watchedSnapshot } from "../../data/backup/watched-snapshot.ts";
+import type { StatusEvidence } from "../../engine/diagnosis/evidence/api-evidence.ts";
+import type { ClusterEvidence } from "../../engine/diagnosis/evidence/cluster-evidence.ts";
 
 export type Copy =
   | { readonly type: "copy-saved"; readonly member: string; readonly path: string }

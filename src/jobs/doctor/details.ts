@@ -1,10 +1,10 @@
 /** Adds what the members' ports have shown to the evidence of their status. */
-import type { UsageEvidence } from "../../engine/diagnosis/evidence/api-evidence.js";
+import type { UsageEvidence } from "../../engine/diagnosis/evidence/api-evidence.ts";
 import type {
   ClusterEvidence,
   MemberEvidence,
   SourceReport,
-} from "../../engine/diagnosis/evidence/cluster-evidence.js";
+} from "../../engine/diagnosis/evidence/cluster-evidence.ts";
 
 export interface Details {
   readonly members: readonly MemberEvidence[];

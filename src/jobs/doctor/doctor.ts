@@ -1,23 +1,23 @@
 /** `quorate doctor`: collects the evidence, plans the repair that it will advise, and concludes. */
 import { resolve } from "node:path";
-import { QuorateError } from "../../base/errors/errors.js";
-import { demandWritable, writeOutput } from "../../base/files/output-file.js";
-import { diagnose } from "../../engine/diagnosis/diagnose.js";
-import { accessToFiles } from "../../engine/diagnosis/evidence/access.js";
-import type { Access, ClusterEvidence } from "../../engine/diagnosis/evidence/cluster-evidence.js";
-import { withMaskedKeys } from "../../engine/diagnosis/evidence/mask-keys.js";
-import { timelineOf } from "../../engine/diagnosis/evidence/timeline.js";
-import { withoutSecrets } from "../../engine/diagnosis/evidence/without-secrets.js";
-import { adviceIfGone } from "../../engine/diagnosis/members/advised-repair.js";
-import { triageOf } from "../../engine/diagnosis/members/wreck-in-evidence.js";
-import { repairFor } from "../../engine/diagnosis/repair.js";
-import { sampleLengthOf } from "../../engine/diagnosis/sample-length.js";
-import type { Context } from "../connect/context.js";
-import { bundleText, damagedBundle, readBundle } from "./bundle.js";
-import { askHosts, collect, noEvidence, withExamined } from "./collect.js";
-import type { Examination } from "./examination.js";
-import { examineFiles } from "./examine-files.js";
-import { hasOtherSources, timeOf, type DoctorOptions, type DoctorWithoutClusterOptions } from "./options.js";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { demandWritable, writeOutput } from "../../base/files/output-file.ts";
+import { diagnose } from "../../engine/diagnosis/diagnose.ts";
+import { accessToFiles } from "../../engine/diagnosis/evidence/access.ts";
+import type { Access, ClusterEvidence } from "../../engine/diagnosis/evidence/cluster-evidence.ts";
+import { withMaskedKeys } from "../../engine/diagnosis/evidence/mask-keys.ts";
+import { timelineOf } from "../../engine/diagnosis/evidence/timeline.ts";
+import { withoutSecrets } from "../../engine/diagnosis/evidence/without-secrets.ts";
+import { adviceIfGone } from "../../engine/diagnosis/members/advised-repair.ts";
+import { triageOf } from "../../engine/diagnosis/members/wreck-in-evidence.ts";
+import { repairFor } from "../../engine/diagnosis/repair.ts";
+import { sampleLengthOf } from "../../engine/diagnosis/sample-length.ts";
+import type { Context } from "../connect/context.ts";
+import { bundleText, damagedBundle, readBundle } from "./bundle.ts";
+import { askHosts, collect, noEvidence, withExamined } from "./collect.ts";
+import type { Examination } from "./examination.ts";
+import { examineFiles } from "./examine-files.ts";
+import { hasOtherSources, timeOf, type DoctorOptions, type DoctorWithoutClusterOptions } from "./options.ts";
 
 /**
  * Say why the cluster is down or slow. A source that fails is named in the result, and the others are used.
@@ -39,7 +39,7 @@ export async function doctor(
   const { signal, maskKeys } = options;
   if (isPlanned) options.onPlanning?.(await conclude(evidence, context.cwd, { maskKeys }));
   const planned = isPlanned
-    ? await (await import("./plan-advice.js")).withPlan(context, evidence, { signal })
+    ? await (await import("./plan-advice.ts")).withPlan(context, evidence, { signal })
     : evidence;
   return { ...(await conclude(planned, context.cwd, options)), ...(healing && { healing }) };
 }
@@ -51,7 +51,7 @@ export async function examineForRepair(
 ): Promise<Examination> {
   const [{ evidence, healing }, { withFilesRead }] = await Promise.all([
     collect(context, { ...options, isForRepair: true }),
-    import("./plan-advice.js"),
+    import("./plan-advice.ts"),
   ]);
   const read = await withFilesRead(context, evidence, { signal: options.signal });
   return { ...(await conclude(read, context.cwd, options)), ...(healing && { healing }) };

@@ -1,9 +1,9 @@
 /** The result of `doctor`. Types only. */
-import type { IdleHealing } from "../../engine/diagnosis/advice/idle-healing.js";
-import type { Diagnosis } from "../../engine/diagnosis/diagnosis.js";
-import type { ClusterEvidence } from "../../engine/diagnosis/evidence/cluster-evidence.js";
-import type { Timeline } from "../../engine/diagnosis/evidence/timeline.js";
-import type { SampleLength } from "../../engine/diagnosis/sample-length.js";
+import type { IdleHealing } from "../../engine/diagnosis/advice/idle-healing.ts";
+import type { Diagnosis } from "../../engine/diagnosis/diagnosis.ts";
+import type { ClusterEvidence } from "../../engine/diagnosis/evidence/cluster-evidence.ts";
+import type { Timeline } from "../../engine/diagnosis/evidence/timeline.ts";
+import type { SampleLength } from "../../engine/diagnosis/sample-length.ts";
 
 export interface Examination {
   readonly diagnosis: Diagnosis;

@@ -1,25 +1,25 @@
 /** Asks the hosts of the listed clients, as `status` does. Nobody waits for one beyond the deadline of a member's host. */
-import type { Host } from "../../adapters/host/host.js";
-import { catalogue } from "../../base/errors/catalogue.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import type { ListedClient } from "../../cluster-file/clients/listed-client.js";
-import type { Spec } from "../../cluster-file/spec.js";
+import type { Host } from "../../adapters/host/host.ts";
+import { catalogue } from "../../base/errors/catalogue.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import type { ListedClient } from "../../cluster-file/clients/listed-client.ts";
+import type { Spec } from "../../cluster-file/spec.ts";
 import type {
   ClusterEvidence,
   ListedClientEvidence,
   SourceReport,
-} from "../../engine/diagnosis/evidence/cluster-evidence.js";
-import { observeClients } from "../../engine/observe/clients/observe-clients.js";
-import { observe } from "../../engine/observe/observe.js";
-import { clientProblemsNow, type ClientProblem } from "../../engine/plan/clients/client-problems.js";
-import type { World } from "../../world/world.js";
+} from "../../engine/diagnosis/evidence/cluster-evidence.ts";
+import { observeClients } from "../../engine/observe/clients/observe-clients.ts";
+import { observe } from "../../engine/observe/observe.ts";
+import { clientProblemsNow, type ClientProblem } from "../../engine/plan/clients/client-problems.ts";
+import type { World } from "../../world/world.ts";
 import {
   deadlineFor,
   hostDeadlineMs,
   hostWithDeadline,
   noGrace,
   withHostDeadline,
-} from "../connect/machines/deadline.js";
+} from "../connect/machines/deadline.ts";
 
 type OfClients = Pick<ClusterEvidence, "listedClients" | "sources">;
 

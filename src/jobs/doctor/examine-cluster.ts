@@ -1,27 +1,27 @@
 /** Collects the evidence of a cluster that can be asked. It changes nothing, issues nothing and takes no lock. */
-import { needsRecordedClient, type Connection } from "../../cluster-file/connection.js";
-import type { Spec } from "../../cluster-file/spec.js";
-import { observeLogs } from "../../engine/diagnosis/evidence/gather.js";
-import { accessTo } from "../../engine/diagnosis/evidence/access.js";
-import type { ClusterEvidence, MemberEvidence } from "../../engine/diagnosis/evidence/cluster-evidence.js";
-import { withCollected, type Collected } from "../../engine/diagnosis/evidence/merge.js";
-import { evidenceOf, type Answers } from "../../engine/diagnosis/evidence/of-observation.js";
-import { withLineage } from "../../engine/observe/founded-anew.js";
-import { readListing } from "../../engine/observe/member-list.js";
-import { reachableHost, type Observation } from "../../engine/observe/observation.js";
-import { observeMembers } from "../../engine/observe/observe-members.js";
-import { observeEndpoints, withLinks, withPublished } from "../../engine/observe/observe.js";
-import { judgeCluster } from "../../engine/diagnosis/verdict/judge-cluster.js";
-import { observeAnswers } from "../../engine/diagnosis/verdict/observe-answers.js";
-import type { ConnectionWorld, World } from "../../world/world.js";
-import { certificatesMeanwhile } from "./certificates-meanwhile.js";
-import { examineMembers, type ExamineOptions } from "./examine-members.js";
-import { withDetails } from "./details.js";
-import { collectedOnHosts } from "./host-members.js";
-import { withHostDeadline } from "../connect/machines/deadline.js";
-import { examineHosts } from "./hosts/examine-hosts.js";
-import { withInstalled } from "./read-certificates.js";
-import { samplerOf } from "./sample.js";
+import { needsRecordedClient, type Connection } from "../../cluster-file/connection.ts";
+import type { Spec } from "../../cluster-file/spec.ts";
+import { observeLogs } from "../../engine/diagnosis/evidence/gather.ts";
+import { accessTo } from "../../engine/diagnosis/evidence/access.ts";
+import type { ClusterEvidence, MemberEvidence } from "../../engine/diagnosis/evidence/cluster-evidence.ts";
+import { withCollected, type Collected } from "../../engine/diagnosis/evidence/merge.ts";
+import { evidenceOf, type Answers } from "../../engine/diagnosis/evidence/of-observation.ts";
+import { withLineage } from "../../engine/observe/founded-anew.ts";
+import { readListing } from "../../engine/observe/member-list.ts";
+import { reachableHost, type Observation } from "../../engine/observe/observation.ts";
+import { observeMembers } from "../../engine/observe/observe-members.ts";
+import { observeEndpoints, withLinks, withPublished } from "../../engine/observe/observe.ts";
+import { judgeCluster } from "../../engine/diagnosis/verdict/judge-cluster.ts";
+import { observeAnswers } from "../../engine/diagnosis/verdict/observe-answers.ts";
+import type { ConnectionWorld, World } from "../../world/world.ts";
+import { certificatesMeanwhile } from "./certificates-meanwhile.ts";
+import { examineMembers, type ExamineOptions } from "./examine-members.ts";
+import { withDetails } from "./details.ts";
+import { collectedOnHosts } from "./host-members.ts";
+import { withHostDeadline } from "../connect/machines/deadline.ts";
+import { examineHosts } from "./hosts/examine-hosts.ts";
+import { withInstalled } from "./read-certificates.ts";
+import { samplerOf } from "./sample.ts";
 
 export async function examineConnection(
   given: Connection,
@@ -68,7 +68,7 @@ async function containersOf(
   }: ClusterExamineOptions & { readonly asking: Promise<ClusterEvidence> },
 ): Promise<InContainers | undefined> {
   if (workload === undefined || containers === undefined) return undefined;
-  const { examineContainers } = await import("./examine-containers.js");
+  const { examineContainers } = await import("./examine-containers.ts");
   return examineContainers(workload, {
     containers,
     sinceMs,

@@ -1,31 +1,31 @@
 /** What their runtime knows of members in containers or pods, and the files of those that are down. */
-import type { Container, ContainerState, HostLine, Reachable } from "../../adapters/host/host.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import type { MemberSpec } from "../../cluster-file/spec.js";
-import { containerService, memberOf } from "../../cluster-file/workload-spec.js";
-import type { ContainerPlace, Workload, WorkloadMember } from "../../cluster-file/workload.js";
+import type { Container, ContainerState, HostLine, Reachable } from "../../adapters/host/host.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import type { MemberSpec } from "../../cluster-file/spec.ts";
+import { containerService, memberOf } from "../../cluster-file/workload-spec.ts";
+import type { ContainerPlace, Workload, WorkloadMember } from "../../cluster-file/workload.ts";
 import type {
   ClusterEvidence,
   MemberEvidence,
   SourceReport,
-} from "../../engine/diagnosis/evidence/cluster-evidence.js";
-import { unfinishedIn } from "../../engine/diagnosis/evidence/compared.js";
-import type { ReachedHost } from "../../engine/diagnosis/evidence/host-evidence.js";
-import type { Collected } from "../../engine/diagnosis/evidence/merge.js";
-import { questionAbout } from "../../engine/observe/question.js";
-import { recoveryPath } from "../../engine/observe/recovery-record.js";
-import { restoreRecordPath } from "../../engine/observe/restore-record.js";
-import { everyPlatform } from "../../platforms/every-platform.js";
-import { originAt } from "../../platforms/of-cluster.js";
-import type { Containers } from "../../world/world.js";
-import { collectedOnHosts } from "./host-members.js";
-import { unreachedHost } from "./hosts/examine-host.js";
-import type { ExaminedHost } from "./hosts/host-subject.js";
-import { readHostData } from "./hosts/host-data.js";
-import { areFromFile } from "../../engine/observe/settings/values.js";
-import { logWindow } from "./hosts/log-window.js";
-import { startOf } from "../../engine/observe/member-start.js";
-import { unsafeDataOf, whyUnshared } from "../../cluster-file/data-obstacle.js";
+} from "../../engine/diagnosis/evidence/cluster-evidence.ts";
+import { unfinishedIn } from "../../engine/diagnosis/evidence/compared.ts";
+import type { ReachedHost } from "../../engine/diagnosis/evidence/host-evidence.ts";
+import type { Collected } from "../../engine/diagnosis/evidence/merge.ts";
+import { questionAbout } from "../../engine/observe/question.ts";
+import { recoveryPath } from "../../engine/observe/recovery-record.ts";
+import { restoreRecordPath } from "../../engine/observe/restore-record.ts";
+import { everyPlatform } from "../../platforms/every-platform.ts";
+import { originAt } from "../../platforms/of-cluster.ts";
+import type { Containers } from "../../world/world.ts";
+import { collectedOnHosts } from "./host-members.ts";
+import { unreachedHost } from "./hosts/examine-host.ts";
+import type { ExaminedHost } from "./hosts/host-subject.ts";
+import { readHostData } from "./hosts/host-data.ts";
+import { areFromFile } from "../../engine/observe/settings/values.ts";
+import { logWindow } from "./hosts/log-window.ts";
+import { startOf } from "../../engine/observe/member-start.ts";
+import { unsafeDataOf, whyUnshared } from "../../cluster-file/data-obstacle.ts";
 
 const mostLines = 4_000;
 

@@ -1,9 +1,9 @@
 /** Reads the data folder of a member that does not start. Changes nothing, and reads each byte a few times at most. */
 import { readdir, readFile, stat } from "node:fs/promises";
-import { FolderFiles, type FolderFile } from "../../data/salvage/folder-files.js";
-import type { MemberEvidence, SourceReport } from "../../engine/diagnosis/evidence/cluster-evidence.js";
-import type { DataEvidence } from "../../engine/diagnosis/evidence/data-evidence.js";
-import { filesEvidence } from "../../engine/recovery/files-evidence.js";
+import { FolderFiles, type FolderFile } from "../../data/salvage/folder-files.ts";
+import type { MemberEvidence, SourceReport } from "../../engine/diagnosis/evidence/cluster-evidence.ts";
+import type { DataEvidence } from "../../engine/diagnosis/evidence/data-evidence.ts";
+import { filesEvidence } from "../../engine/recovery/files-evidence.ts";
 
 export interface ExaminedData {
   /** Its name is that in its own member list, or else its ID or the folder. */

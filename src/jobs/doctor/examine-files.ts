@@ -1,7 +1,7 @@
 /** The sources that the operator has as files: logs and data folders. */
 import { resolve } from "node:path";
-import type { Collected } from "../../engine/diagnosis/evidence/merge.js";
-import type { LogInput } from "./read-logs.js";
+import type { Collected } from "../../engine/diagnosis/evidence/merge.ts";
+import type { LogInput } from "./read-logs.ts";
 
 export interface FileSources {
   /** Paths or streams of etcd's logs. */
@@ -20,12 +20,12 @@ export async function examineFiles(
   const located = (path: string): string => (cwd === process.cwd() ? path : resolve(cwd, path));
   const collected: Collected[] = [];
   if (logs.length > 0) {
-    const { readLogs } = await import("./read-logs.js");
+    const { readLogs } = await import("./read-logs.ts");
     const inputs = logs.map((input) => (typeof input === "string" ? located(input) : input));
     collected.push(await readLogs(inputs, { since }));
   }
   if (dataDirs.length > 0) {
-    const { examineData } = await import("./examine-data.js");
+    const { examineData } = await import("./examine-data.ts");
     const folders: Awaited<ReturnType<typeof examineData>>[] = [];
     for (const path of dataDirs) folders.push(await examineData(located(path)));
     collected.push({ members: folders.map(({ member }) => member), sources: folders.map(({ source }) => source) });

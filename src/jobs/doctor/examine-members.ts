@@ -1,25 +1,25 @@
 /** What the members' ports show beyond their status. Every request is bounded, and none changes anything. */
-import { specBehind, type Connection } from "../../cluster-file/connection.js";
-import type { HttpAnswer, ListedEvidence, StatusEvidence } from "../../engine/diagnosis/evidence/api-evidence.js";
+import { specBehind, type Connection } from "../../cluster-file/connection.ts";
+import type { HttpAnswer, ListedEvidence, StatusEvidence } from "../../engine/diagnosis/evidence/api-evidence.ts";
 import type {
   ClusterEvidence,
   MemberEvidence,
   SourceReport,
-} from "../../engine/diagnosis/evidence/cluster-evidence.js";
-import { latestValue } from "../../engine/diagnosis/judges/metrics.js";
-import { commandLineFlags, configurationFileOf } from "../../engine/observe/flags.js";
-import { isTimeout } from "../../engine/observe/observation.js";
-import { settingsOf } from "../../engine/observe/settings/values.js";
-import { activePeersIn, findUnheard, isTooShort, unheardIn, type Traffic } from "../../engine/observe/unheard-peers.js";
-import type { ConnectionWorld } from "../../world/world.js";
-import type { CertificateReader } from "./certificates-meanwhile.js";
-import type { Details } from "./details.js";
-import { withLoss } from "./lost-members.js";
-import { portMs, presentedCertificates } from "./read-certificates.js";
-import { areHashesTrifling, readHashes, type Hashes } from "./read-hashes.js";
-import { readRewrites } from "./read-rewrites.js";
-import { readUsage } from "./read-usage.js";
-import { metricsMs, type Sample, type SampleOptions, type Sampler, type Sampling } from "./sample.js";
+} from "../../engine/diagnosis/evidence/cluster-evidence.ts";
+import { latestValue } from "../../engine/diagnosis/judges/metrics.ts";
+import { commandLineFlags, configurationFileOf } from "../../engine/observe/flags.ts";
+import { isTimeout } from "../../engine/observe/observation.ts";
+import { settingsOf } from "../../engine/observe/settings/values.ts";
+import { activePeersIn, findUnheard, isTooShort, unheardIn, type Traffic } from "../../engine/observe/unheard-peers.ts";
+import type { ConnectionWorld } from "../../world/world.ts";
+import type { CertificateReader } from "./certificates-meanwhile.ts";
+import type { Details } from "./details.ts";
+import { withLoss } from "./lost-members.ts";
+import { portMs, presentedCertificates } from "./read-certificates.ts";
+import { areHashesTrifling, readHashes, type Hashes } from "./read-hashes.ts";
+import { readRewrites } from "./read-rewrites.ts";
+import { readUsage } from "./read-usage.ts";
+import { metricsMs, type Sample, type SampleOptions, type Sampler, type Sampling } from "./sample.ts";
 
 export interface ExamineOptions extends SampleOptions {
   /** Also a large database is hashed, however long that takes. */

@@ -1,16 +1,16 @@
 /** The hosts that `doctor` is given without a cluster file. */
-import type { HostsRequest } from "../../cluster-file/machines.js";
-import type { Access } from "../../engine/diagnosis/evidence/cluster-evidence.js";
-import { hostName, machineAt, targetsOf } from "../connect/discovery/target.js";
-import { deadlineFor, hostWithDeadline } from "../connect/machines/deadline.js";
-import type { HostOptions } from "./hosts/examine-host.js";
-import { examineTargets, type ExaminedTargets } from "./hosts/examine-targets.js";
-import { accessOverSsh } from "../connect/machines/access-over-ssh.js";
-import { openBareHost } from "../../world/open-hosts.js";
-import type { Context } from "../connect/context.js";
-import type { FoundMembers } from "../connect/machines/searches.js";
-import { findMember } from "../connect/discovery/find-member.js";
-import { clock } from "../../world/real-clock.js";
+import type { HostsRequest } from "../../cluster-file/machines.ts";
+import type { Access } from "../../engine/diagnosis/evidence/cluster-evidence.ts";
+import { hostName, machineAt, targetsOf } from "../connect/discovery/target.ts";
+import { deadlineFor, hostWithDeadline } from "../connect/machines/deadline.ts";
+import type { HostOptions } from "./hosts/examine-host.ts";
+import { examineTargets, type ExaminedTargets } from "./hosts/examine-targets.ts";
+import { accessOverSsh } from "../connect/machines/access-over-ssh.ts";
+import { openBareHost } from "../../world/open-hosts.ts";
+import type { Context } from "../connect/context.ts";
+import type { FoundMembers } from "../connect/machines/searches.ts";
+import { findMember } from "../connect/discovery/find-member.ts";
+import { clock } from "../../world/real-clock.ts";
 
 export type SshOptions = HostOptions & HostsRequest & { readonly found?: FoundMembers | undefined };
 

@@ -1,35 +1,35 @@
 /** Asks the members of a cluster that has no cluster file. Those that were found are the ones that a repair would have. */
 import { readdir } from "node:fs/promises";
 import { join } from "node:path";
-import { ifEtcdFails, type Cluster, type Member } from "../../adapters/etcd/cluster.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import { clusterFolder, clustersFolder, userStateFolder } from "../../base/files/user-state-folder.js";
-import type { Connection } from "../../cluster-file/connection.js";
-import { isUsable } from "../../data/backup/backup.js";
-import { readCatalogue } from "../../data/backup/catalogue.js";
-import { asFailure } from "../../data/backup/failure.js";
-import { readContext } from "../../data/backup/fetch.js";
-import { liveIdentity } from "../../data/backup/live-lineage.js";
-import type { Manifest } from "../../data/backup/manifest.js";
-import { deadline } from "../../data/backup/source.js";
-import { identityInManifest } from "../../data/backup/succession.js";
-import { compareLineage, compareRestored, reasonText, wasBroughtIn, type Reason } from "../../data/lineage/compare.js";
-import type { DataIdentity } from "../../data/lineage/identity.js";
-import { accessTo, withBackupWords } from "../../engine/diagnosis/evidence/access.js";
+import { ifEtcdFails, type Cluster, type Member } from "../../adapters/etcd/cluster.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { clusterFolder, clustersFolder, userStateFolder } from "../../base/files/user-state-folder.ts";
+import type { Connection } from "../../cluster-file/connection.ts";
+import { isUsable } from "../../data/backup/backup.ts";
+import { readCatalogue } from "../../data/backup/catalogue.ts";
+import { asFailure } from "../../data/backup/failure.ts";
+import { readContext } from "../../data/backup/fetch.ts";
+import { liveIdentity } from "../../data/backup/live-lineage.ts";
+import type { Manifest } from "../../data/backup/manifest.ts";
+import { deadline } from "../../data/backup/source.ts";
+import { identityInManifest } from "../../data/backup/succession.ts";
+import { compareLineage, compareRestored, reasonText, wasBroughtIn, type Reason } from "../../data/lineage/compare.ts";
+import type { DataIdentity } from "../../data/lineage/identity.ts";
+import { accessTo, withBackupWords } from "../../engine/diagnosis/evidence/access.ts";
 import type {
   BackupEvidence,
   ClusterEvidence,
   MemberEvidence,
   NamesakeBackup,
-} from "../../engine/diagnosis/evidence/cluster-evidence.js";
-import { predecessorsOf } from "../../world/cluster-id.js";
-import { backupsForRepair, openBackups } from "../../world/open-backups.js";
-import { openClusterApi, openJournals } from "../../world/open.js";
-import type { BackupWorld, ConnectionWorld } from "../../world/world.js";
-import type { Context } from "../connect/context.js";
-import { mayHaveUnfinishedRepair } from "../status/unfinished-run.js";
-import { examineConnection, type ClusterExamineOptions } from "./examine-cluster.js";
-import { knownBackupOf, type BackupSearch } from "./known-backup.js";
+} from "../../engine/diagnosis/evidence/cluster-evidence.ts";
+import { predecessorsOf } from "../../world/cluster-id.ts";
+import { backupsForRepair, openBackups } from "../../world/open-backups.ts";
+import { openClusterApi, openJournals } from "../../world/open.ts";
+import type { BackupWorld, ConnectionWorld } from "../../world/world.ts";
+import type { Context } from "../connect/context.ts";
+import { mayHaveUnfinishedRepair } from "../status/unfinished-run.ts";
+import { examineConnection, type ClusterExamineOptions } from "./examine-cluster.ts";
+import { knownBackupOf, type BackupSearch } from "./known-backup.ts";
 
 type Options = Omit<ClusterExamineOptions, "fileFlag">;
 

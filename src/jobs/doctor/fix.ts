@@ -1,18 +1,18 @@
 /** `doctor --fix`: examine, repair, and examine again. */
-import { diagnose } from "../../engine/diagnosis/diagnose.js";
-import type { ClusterEvidence } from "../../engine/diagnosis/evidence/cluster-evidence.js";
-import { isServing } from "../../engine/diagnosis/judges/ending/runs.js";
-import { lastingLinks } from "../../engine/diagnosis/judges/peers/failed-links.js";
-import { repairFor, type NoRepair, type Repair } from "../../engine/diagnosis/repair.js";
-import type { Context } from "../connect/context.js";
-import { afterRemoval } from "../recover/remove-gone.js";
-import { demandNotAborted } from "../run/change.js";
-import { demandSameName } from "../run/consent.js";
-import { hasEnded, type ChangeResult } from "../run/result.js";
-import { examineForRepair } from "./doctor.js";
-import type { DoctorOptions } from "./options.js";
-import type { Examination } from "./examination.js";
-import { runRepair, type RepairOptions } from "./run-repair.js";
+import { diagnose } from "../../engine/diagnosis/diagnose.ts";
+import type { ClusterEvidence } from "../../engine/diagnosis/evidence/cluster-evidence.ts";
+import { isServing } from "../../engine/diagnosis/judges/ending/runs.ts";
+import { lastingLinks } from "../../engine/diagnosis/judges/peers/failed-links.ts";
+import { repairFor, type NoRepair, type Repair } from "../../engine/diagnosis/repair.ts";
+import type { Context } from "../connect/context.ts";
+import { afterRemoval } from "../recover/remove-gone.ts";
+import { demandNotAborted } from "../run/change.ts";
+import { demandSameName } from "../run/consent.ts";
+import { hasEnded, type ChangeResult } from "../run/result.ts";
+import { examineForRepair } from "./doctor.ts";
+import type { DoctorOptions } from "./options.ts";
+import type { Examination } from "./examination.ts";
+import { runRepair, type RepairOptions } from "./run-repair.ts";
 
 export interface FixOptions extends Omit<RepairOptions, "copyFrom">, Pick<DoctorOptions, "sampleMs"> {
   /** false: save no snapshot before a repair. The plans set old data aside in any case. */

@@ -1,8 +1,8 @@
 /** What the hosts have shown, as evidence of their members. */
-import type { MemberEvidence } from "../../engine/diagnosis/evidence/cluster-evidence.js";
-import { digestLines } from "../../engine/diagnosis/evidence/log/digest/digest-lines.js";
-import type { Collected } from "../../engine/diagnosis/evidence/merge.js";
-import type { ExaminedHost } from "./hosts/host-subject.js";
+import type { MemberEvidence } from "../../engine/diagnosis/evidence/cluster-evidence.ts";
+import { digestLines } from "../../engine/diagnosis/evidence/log/digest/digest-lines.ts";
+import type { Collected } from "../../engine/diagnosis/evidence/merge.ts";
+import type { ExaminedHost } from "./hosts/host-subject.ts";
 
 export const collectedOnHosts = (hosts: readonly ExaminedHost[], now: number): Collected => ({
   members: hosts.map((host) => memberOn(host, now)),

@@ -1,15 +1,15 @@
 /** The last backup of a cluster without a cluster file, from the locations of this run and from this machine's note. */
-import { QuorateError } from "../../base/errors/errors.js";
-import { within } from "../../base/time/within.js";
-import type { Connection } from "../../cluster-file/connection.js";
-import { wasFound } from "../../cluster-file/target.js";
-import { asFailure } from "../../data/backup/failure.js";
-import { readLastTaken, wordsOfNote, type LastTaken } from "../../data/backup/last-taken.js";
-import type { Manifest } from "../../data/backup/manifest.js";
-import type { Store } from "../../data/backup/store.js";
-import type { SourceReport } from "../../engine/diagnosis/evidence/cluster-evidence.js";
-import type { BackupWorld } from "../../world/world.js";
-import { readNewestBackup, type NewestBackup } from "../connect/machines/last-backup.js";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { within } from "../../base/time/within.ts";
+import type { Connection } from "../../cluster-file/connection.ts";
+import { wasFound } from "../../cluster-file/target.ts";
+import { asFailure } from "../../data/backup/failure.ts";
+import { readLastTaken, wordsOfNote, type LastTaken } from "../../data/backup/last-taken.ts";
+import type { Manifest } from "../../data/backup/manifest.ts";
+import type { Store } from "../../data/backup/store.ts";
+import type { SourceReport } from "../../engine/diagnosis/evidence/cluster-evidence.ts";
+import type { BackupWorld } from "../../world/world.ts";
+import { readNewestBackup, type NewestBackup } from "../connect/machines/last-backup.ts";
 
 export interface KnownBackup {
   readonly manifest?: Manifest | undefined;

@@ -4,8 +4,8 @@
  */
 import { pipeline, Readable } from "node:stream";
 import { createGunzip } from "node:zlib";
-import { asUtf8, packingOf, peek } from "../../base/files/first-bytes.js";
-import { mostLineLength } from "../../engine/diagnosis/evidence/log/digest/line-reader.js";
+import { asUtf8, packingOf, peek } from "../../base/files/first-bytes.ts";
+import { mostLineLength } from "../../engine/diagnosis/evidence/log/digest/line-reader.ts";
 
 export interface LineSink {
   add(line: string): void;

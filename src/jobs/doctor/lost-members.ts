@@ -1,8 +1,8 @@
 /** Finds the members that served when an examination began, and were lost during it. The verdict is older than that. */
-import { asEtcdError, EtcdError } from "../../adapters/etcd/cluster.js";
-import { refusalIn } from "../../adapters/etcd/keys/error-names.js";
-import type { MemberEvidence } from "../../engine/diagnosis/evidence/cluster-evidence.js";
-import type { ConnectionWorld } from "../../world/world.js";
+import { asEtcdError, EtcdError } from "../../adapters/etcd/cluster.ts";
+import { refusalIn } from "../../adapters/etcd/keys/error-names.ts";
+import type { MemberEvidence } from "../../engine/diagnosis/evidence/cluster-evidence.ts";
+import type { ConnectionWorld } from "../../world/world.ts";
 
 /** The gRPC status UNAVAILABLE. */
 const unavailable = 14;

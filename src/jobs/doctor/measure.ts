@@ -1,8 +1,8 @@
 import { resolve } from "node:path";
-import { measureCluster, measureFolder } from "./measure/measure-cluster.js";
-import type { Measurement } from "./measure/measurement.js";
-import { openBareHost } from "../../world/open-hosts.js";
-import type { Context } from "../connect/context.js";
+import { measureCluster, measureFolder } from "./measure/measure-cluster.ts";
+import type { Measurement } from "./measure/measurement.ts";
+import { openBareHost } from "../../world/open-hosts.ts";
+import type { Context } from "../connect/context.ts";
 
 export interface MeasureOptions {
   /** Measure this folder of this machine instead of the hosts. Without a cluster file, the default is the current one. */

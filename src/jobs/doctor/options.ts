@@ -1,8 +1,8 @@
 /** The options of `doctor`. */
-import type { ClusterOptions } from "../connect/context.js";
-import type { Examination } from "./examination.js";
-import type { FileSources } from "./examine-files.js";
-import type { SshOptions } from "./examine-ssh.js";
+import type { ClusterOptions } from "../connect/context.ts";
+import type { Examination } from "./examination.ts";
+import type { FileSources } from "./examine-files.ts";
+import type { SshOptions } from "./examine-ssh.ts";
 
 export interface DoctorOptions extends FileSources, Pick<SshOptions, "unit" | "become"> {
   /** Hosts that are in no cluster file: HOST, USER@HOST or USER@HOST:PORT, as for ssh. */

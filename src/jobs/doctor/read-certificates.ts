@@ -1,16 +1,16 @@
 /** The certificates of a member: those that its listeners present, or else those in its files. */
 import type { X509Certificate } from "node:crypto";
-import type { Reachable } from "../../adapters/host/host.js";
-import { within } from "../../base/time/within.js";
-import type { MemberEndpoint } from "../../cluster-file/connection.js";
-import type { MemberSpec, Spec } from "../../cluster-file/spec.js";
-import { described } from "../../engine/diagnosis/evidence/certificates.js";
-import type { CertificateEvidence, ServedEvidence } from "../../engine/diagnosis/evidence/api-evidence.js";
-import { trustPaths } from "../../engine/observe/question.js";
-import type { ConnectionWorld } from "../../world/world.js";
-import { addressOf, readServedCertificates } from "../connect/served-certificates.js";
-import { certificatesInPem } from "../../base/tls/parse.js";
-import { isSignedBy } from "../../base/tls/issuer.js";
+import type { Reachable } from "../../adapters/host/host.ts";
+import { within } from "../../base/time/within.ts";
+import type { MemberEndpoint } from "../../cluster-file/connection.ts";
+import type { MemberSpec, Spec } from "../../cluster-file/spec.ts";
+import { described } from "../../engine/diagnosis/evidence/certificates.ts";
+import type { CertificateEvidence, ServedEvidence } from "../../engine/diagnosis/evidence/api-evidence.ts";
+import { trustPaths } from "../../engine/observe/question.ts";
+import type { ConnectionWorld } from "../../world/world.ts";
+import { addressOf, readServedCertificates } from "../connect/served-certificates.ts";
+import { certificatesInPem } from "../../base/tls/parse.ts";
+import { isSignedBy } from "../../base/tls/issuer.ts";
 
 /** For a handshake, or for one request to a port. */
 export const portMs = 2_000;

@@ -1,12 +1,12 @@
 /** The hashes of the members' data at one revision, where that is cheap. */
-import { quorateText } from "../../base/errors/instructions.js";
-import { within } from "../../base/time/within.js";
-import type { StatusEvidence } from "../../engine/diagnosis/evidence/api-evidence.js";
-import type { ClusterEvidence, SourceReport } from "../../engine/diagnosis/evidence/cluster-evidence.js";
-import { compareHashes, hashDeadline } from "../../engine/observe/hashes.js";
-import type { ConnectionWorld } from "../../world/world.js";
-import { isStruggling, servingMembers, type Serving } from "./serving.js";
-import { invocationIn } from "../../engine/diagnosis/evidence/access.js";
+import { quorateText } from "../../base/errors/instructions.ts";
+import { within } from "../../base/time/within.ts";
+import type { StatusEvidence } from "../../engine/diagnosis/evidence/api-evidence.ts";
+import type { ClusterEvidence, SourceReport } from "../../engine/diagnosis/evidence/cluster-evidence.ts";
+import { compareHashes, hashDeadline } from "../../engine/observe/hashes.ts";
+import type { ConnectionWorld } from "../../world/world.ts";
+import { isStruggling, servingMembers, type Serving } from "./serving.ts";
+import { invocationIn } from "../../engine/diagnosis/evidence/access.ts";
 
 export interface Hashes {
   readonly byMember: ReadonlyMap<string, StatusEvidence["hash"]>;

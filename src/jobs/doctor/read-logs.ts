@@ -1,11 +1,11 @@
 /** Reads etcd's logs from files or a stream. A file that cannot be read is reported, and the others are used. */
 import { createReadStream } from "node:fs";
-import type { MemberEvidence, SourceReport } from "../../engine/diagnosis/evidence/cluster-evidence.js";
-import type { DigestOptions } from "../../engine/diagnosis/evidence/log/digest/digest-lines.js";
-import { joinPieces, membersOf, mostMembers } from "../../engine/diagnosis/evidence/log/digest/members.js";
-import type { Piece } from "../../engine/diagnosis/evidence/log/digest/piece.js";
-import { Sorter, type Sorted } from "../../engine/diagnosis/evidence/log/digest/sorter.js";
-import { splitLines } from "./log-lines.js";
+import type { MemberEvidence, SourceReport } from "../../engine/diagnosis/evidence/cluster-evidence.ts";
+import type { DigestOptions } from "../../engine/diagnosis/evidence/log/digest/digest-lines.ts";
+import { joinPieces, membersOf, mostMembers } from "../../engine/diagnosis/evidence/log/digest/members.ts";
+import type { Piece } from "../../engine/diagnosis/evidence/log/digest/piece.ts";
+import { Sorter, type Sorted } from "../../engine/diagnosis/evidence/log/digest/sorter.ts";
+import { splitLines } from "./log-lines.ts";
 
 /** The path of a file, or a stream such as standard input. */
 export type LogInput = string | { readonly name: string; readonly bytes: AsyncIterable<Buffer> };

@@ -1,10 +1,10 @@
 /** Under the alarm NOSPACE, doctor makes the search for a safe revision that `recover-space` would make. */
-import type { RewritesEvidence } from "../../engine/diagnosis/evidence/api-evidence.js";
-import type { ClusterEvidence } from "../../engine/diagnosis/evidence/cluster-evidence.js";
-import { raisersOf } from "../../engine/diagnosis/judges/space/fullness.js";
-import type { ConnectionWorld } from "../../world/world.js";
-import { safeRevision } from "../run/survey/safe-revision.js";
-import { isStruggling, servingMembers } from "./serving.js";
+import type { RewritesEvidence } from "../../engine/diagnosis/evidence/api-evidence.ts";
+import type { ClusterEvidence } from "../../engine/diagnosis/evidence/cluster-evidence.ts";
+import { raisersOf } from "../../engine/diagnosis/judges/space/fullness.ts";
+import type { ConnectionWorld } from "../../world/world.ts";
+import { safeRevision } from "../run/survey/safe-revision.ts";
+import { isStruggling, servingMembers } from "./serving.ts";
 
 /** @returns undefined when the newest revision is no rewrite, or when that is unknown */
 export async function readRewrites(

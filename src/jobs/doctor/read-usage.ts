@@ -1,17 +1,17 @@
 /** Sizes by prefix, from one member. The reads are local and small, so they need no quorum and delay nobody. */
-import { asEtcdError, EtcdError, type Member } from "../../adapters/etcd/cluster.js";
-import type { KeyValue } from "../../adapters/etcd/keys/api.js";
-import { quorateText } from "../../base/errors/instructions.js";
-import { keyText } from "../../data/keys/key-text.js";
-import { Tally } from "../../data/keys/usage/tally.js";
-import type { NamedAmounts } from "../../data/keys/usage/usage.js";
-import { latestValue } from "../../engine/diagnosis/judges/metrics.js";
-import type { NamedAmountEvidence, UsageEvidence } from "../../engine/diagnosis/evidence/api-evidence.js";
-import type { ClusterEvidence, SourceReport } from "../../engine/diagnosis/evidence/cluster-evidence.js";
-import type { ConnectionWorld } from "../../world/world.js";
-import { isConnectionLost } from "./lost-members.js";
-import { isStruggling, servingMembers, type Serving } from "./serving.js";
-import { invocationIn } from "../../engine/diagnosis/evidence/access.js";
+import { asEtcdError, EtcdError, type Member } from "../../adapters/etcd/cluster.ts";
+import type { KeyValue } from "../../adapters/etcd/keys/api.ts";
+import { quorateText } from "../../base/errors/instructions.ts";
+import { keyText } from "../../data/keys/key-text.ts";
+import { Tally } from "../../data/keys/usage/tally.ts";
+import type { NamedAmounts } from "../../data/keys/usage/usage.ts";
+import { latestValue } from "../../engine/diagnosis/judges/metrics.ts";
+import type { NamedAmountEvidence, UsageEvidence } from "../../engine/diagnosis/evidence/api-evidence.ts";
+import type { ClusterEvidence, SourceReport } from "../../engine/diagnosis/evidence/cluster-evidence.ts";
+import type { ConnectionWorld } from "../../world/world.ts";
+import { isConnectionLost } from "./lost-members.ts";
+import { isStruggling, servingMembers, type Serving } from "./serving.ts";
+import { invocationIn } from "../../engine/diagnosis/evidence/access.ts";
 
 export interface ReadUsage {
   readonly usage?: UsageEvidence | undefined;

@@ -1,24 +1,24 @@
 /** One repair that a diagnosis calls for, carried out by the job that exists for it. */
-import type { ClusterEvidence } from "../../engine/diagnosis/evidence/cluster-evidence.js";
-import type { Repair } from "../../engine/diagnosis/repair.js";
-import { saveInRecords } from "../../world/open-upkeep.js";
-import { renewCertificates } from "../certs/renew.js";
-import type { Context } from "../connect/context.js";
-import { compact } from "../defrag/compact.js";
-import { defrag } from "../defrag/defrag.js";
-import { recoverSpace, wholeHistory } from "../defrag/recover-space.js";
-import { rebuild } from "../recover/rebuild.js";
-import { recover } from "../recover/recover.js";
-import { isAllWell } from "../recover/recovery-case.js";
-import { removeGone } from "../recover/remove-gone.js";
-import type { RestoreOptions } from "../restore/options.js";
-import { restore } from "../restore/restore.js";
-import { obtainConsent, type NameOptions, type Question } from "../run/consent.js";
-import { inTransfer } from "../run/job.js";
-import type { ChangeOptions, DowntimeOptions } from "../run/options.js";
-import type { Decide } from "../run/prepared.js";
-import { hasEnded, type ChangeResult } from "../run/result.js";
-import { copyBeforeRepair } from "./copy-before-repair.js";
+import type { ClusterEvidence } from "../../engine/diagnosis/evidence/cluster-evidence.ts";
+import type { Repair } from "../../engine/diagnosis/repair.ts";
+import { saveInRecords } from "../../world/open-upkeep.ts";
+import { renewCertificates } from "../certs/renew.ts";
+import type { Context } from "../connect/context.ts";
+import { compact } from "../defrag/compact.ts";
+import { defrag } from "../defrag/defrag.ts";
+import { recoverSpace, wholeHistory } from "../defrag/recover-space.ts";
+import { rebuild } from "../recover/rebuild.ts";
+import { recover } from "../recover/recover.ts";
+import { isAllWell } from "../recover/recovery-case.ts";
+import { removeGone } from "../recover/remove-gone.ts";
+import type { RestoreOptions } from "../restore/options.ts";
+import { restore } from "../restore/restore.ts";
+import { obtainConsent, type NameOptions, type Question } from "../run/consent.ts";
+import { inTransfer } from "../run/job.ts";
+import type { ChangeOptions, DowntimeOptions } from "../run/options.ts";
+import type { Decide } from "../run/prepared.ts";
+import { hasEnded, type ChangeResult } from "../run/result.ts";
+import { copyBeforeRepair } from "./copy-before-repair.ts";
 
 /** `name` is needed only where writes may be lost. */
 export interface RepairOptions

@@ -1,14 +1,14 @@
 /** Watches members for a few seconds: two readings of their metrics, and timed requests in between. */
-import { asEtcdError, EtcdError, ifEtcdFails, type Member } from "../../adapters/etcd/cluster.js";
-import { refusalIn } from "../../adapters/etcd/keys/error-names.js";
-import type { Clock } from "../../base/time/clock.js";
-import { valueIn } from "../../engine/diagnosis/judges/metrics.js";
-import type { MetricsEvidence, MetricsReading, StatusEvidence } from "../../engine/diagnosis/evidence/api-evidence.js";
-import { readingOf } from "../../engine/diagnosis/evidence/metrics-reading.js";
-import { reporterOf } from "../../engine/observe/member-metrics.js";
-import type { ConnectionWorld } from "../../world/world.js";
-import type { SamplingEnd } from "./sampling-end.js";
-import { fullSampleMs } from "../../engine/diagnosis/sample-length.js";
+import { asEtcdError, EtcdError, ifEtcdFails, type Member } from "../../adapters/etcd/cluster.ts";
+import { refusalIn } from "../../adapters/etcd/keys/error-names.ts";
+import type { Clock } from "../../base/time/clock.ts";
+import { valueIn } from "../../engine/diagnosis/judges/metrics.ts";
+import type { MetricsEvidence, MetricsReading, StatusEvidence } from "../../engine/diagnosis/evidence/api-evidence.ts";
+import { readingOf } from "../../engine/diagnosis/evidence/metrics-reading.ts";
+import { reporterOf } from "../../engine/observe/member-metrics.ts";
+import type { ConnectionWorld } from "../../world/world.ts";
+import type { SamplingEnd } from "./sampling-end.ts";
+import { fullSampleMs } from "../../engine/diagnosis/sample-length.ts";
 
 export interface Sample {
   /** Of the member that answered, as far as it has said so. */

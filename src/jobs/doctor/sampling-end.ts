@@ -1,11 +1,11 @@
 /** Decides when the sampling of members and hosts has seen enough. */
-import { isCalm } from "../../engine/diagnosis/calm.js";
-import { diagnose } from "../../engine/diagnosis/diagnose.js";
-import type { ClusterEvidence, MemberEvidence } from "../../engine/diagnosis/evidence/cluster-evidence.js";
-import { withCollected } from "../../engine/diagnosis/evidence/merge.js";
-import { withDetails } from "./details.js";
-import { collectedOnHosts } from "./host-members.js";
-import type { ExaminedHost } from "./hosts/host-subject.js";
+import { isCalm } from "../../engine/diagnosis/calm.ts";
+import { diagnose } from "../../engine/diagnosis/diagnose.ts";
+import type { ClusterEvidence, MemberEvidence } from "../../engine/diagnosis/evidence/cluster-evidence.ts";
+import { withCollected } from "../../engine/diagnosis/evidence/merge.ts";
+import { withDetails } from "./details.ts";
+import { collectedOnHosts } from "./host-members.ts";
+import type { ExaminedHost } from "./hosts/host-subject.ts";
 
 const isDown = ({ verdict }: ClusterEvidence): boolean => verdict?.state === "down" || verdict?.unreachable === true;
 

@@ -1,6 +1,6 @@
 /** The members that gave their status. */
-import type { StatusEvidence } from "../../engine/diagnosis/evidence/api-evidence.js";
-import type { ClusterEvidence, MemberEvidence } from "../../engine/diagnosis/evidence/cluster-evidence.js";
+import type { StatusEvidence } from "../../engine/diagnosis/evidence/api-evidence.ts";
+import type { ClusterEvidence, MemberEvidence } from "../../engine/diagnosis/evidence/cluster-evidence.ts";
 
 export type Serving = MemberEvidence & { readonly api: StatusEvidence };
 

@@ -1,10 +1,10 @@
 /** Tries edits of the members' files, once the member list is known. The files' texts stay out of the evidence. Pure. */
-import type { ClusterEvidence, MemberEvidence } from "../../engine/diagnosis/evidence/cluster-evidence.js";
-import { isServing } from "../../engine/diagnosis/judges/ending/runs.js";
-import { memberListIn } from "../../engine/diagnosis/members/list-in-evidence.js";
-import { namesEveryMember } from "../../engine/members/choose-list.js";
-import { tryEdits } from "../../engine/observe/settings/edits/try-edits.js";
-import type { ExaminedHost } from "./hosts/host-subject.js";
+import type { ClusterEvidence, MemberEvidence } from "../../engine/diagnosis/evidence/cluster-evidence.ts";
+import { isServing } from "../../engine/diagnosis/judges/ending/runs.ts";
+import { memberListIn } from "../../engine/diagnosis/members/list-in-evidence.ts";
+import { namesEveryMember } from "../../engine/members/choose-list.ts";
+import { tryEdits } from "../../engine/observe/settings/edits/try-edits.ts";
+import type { ExaminedHost } from "./hosts/host-subject.ts";
 
 export function withTriedEdits(evidence: ClusterEvidence, hosts: readonly ExaminedHost[]): ClusterEvidence {
   const list = memberListIn(evidence);

@@ -1,17 +1,17 @@
 /** The members' settings, and what they and a drill suggest. Pure. */
-import type { DrilledMember, DrillReport } from "../../adapters/records/drill-report.js";
-import { byHand, namesText, quorate } from "../../base/errors/advice.js";
-import { hazardsOf } from "../../base/versions/hazards.js";
-import { compareVersions, isExactVersion } from "../../base/versions/versions.js";
-import { drillName, isLoss } from "../../cluster-file/drill.js";
-import type { Spec } from "../../cluster-file/spec.js";
-import { startOf } from "../../engine/observe/member-start.js";
-import { reachableHost } from "../../engine/observe/observation.js";
-import type { Plan } from "../../engine/plan/plan.js";
-import { adviceFor } from "../../platforms/of-cluster.js";
-import type { Survey } from "../run/survey/survey.js";
-import { timeText } from "../heal/decision.js";
-import { electionMsOf } from "./report.js";
+import type { DrilledMember, DrillReport } from "../../adapters/records/drill-report.ts";
+import { byHand, namesText, quorate } from "../../base/errors/advice.ts";
+import { hazardsOf } from "../../base/versions/hazards.ts";
+import { compareVersions, isExactVersion } from "../../base/versions/versions.ts";
+import { drillName, isLoss } from "../../cluster-file/drill.ts";
+import type { Spec } from "../../cluster-file/spec.ts";
+import { startOf } from "../../engine/observe/member-start.ts";
+import { reachableHost } from "../../engine/observe/observation.ts";
+import type { Plan } from "../../engine/plan/plan.ts";
+import { adviceFor } from "../../platforms/of-cluster.ts";
+import type { Survey } from "../run/survey/survey.ts";
+import { timeText } from "../heal/decision.ts";
+import { electionMsOf } from "./report.ts";
 
 export function drilledMembers({ spec, observation }: Survey, { before }: Plan): DrilledMember[] {
   return spec.members.map((member) => {

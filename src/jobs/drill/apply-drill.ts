@@ -1,17 +1,17 @@
 /** A drill: clients use the cluster, a plan inflicts one fault, and the history of the clients gives a verdict. */
-import type { DrillReport } from "../../adapters/records/drill-report.js";
-import { invariant } from "../../base/errors/errors.js";
-import type { Drill } from "../../cluster-file/drill.js";
-import type { Report } from "../../engine/apply/apply.js";
-import type { World } from "../../world/world.js";
-import { applyPlan, type ApplyPlanOptions } from "../run/apply-plan.js";
-import { drilledMembers } from "./advice.js";
-import { concluded } from "./conclude.js";
-import { Course } from "./course.js";
-import type { History } from "./history.js";
-import type { Healing } from "./loss.js";
-import { unfinishedReport, type Subject } from "./report.js";
-import { endOfDrill, endOfRun } from "./under-load.js";
+import type { DrillReport } from "../../adapters/records/drill-report.ts";
+import { invariant } from "../../base/errors/errors.ts";
+import type { Drill } from "../../cluster-file/drill.ts";
+import type { Report } from "../../engine/apply/apply.ts";
+import type { World } from "../../world/world.ts";
+import { applyPlan, type ApplyPlanOptions } from "../run/apply-plan.ts";
+import { drilledMembers } from "./advice.ts";
+import { concluded } from "./conclude.ts";
+import { Course } from "./course.ts";
+import type { History } from "./history.ts";
+import type { Healing } from "./loss.ts";
+import { unfinishedReport, type Subject } from "./report.ts";
+import { endOfDrill, endOfRun } from "./under-load.ts";
 
 const reportsKept = 200;
 

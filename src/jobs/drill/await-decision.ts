@@ -1,19 +1,19 @@
 /** Asks healing's policy about the member that a drill has lost, as `serve` would, but without the grace period. */
-import { noHealing } from "../../cluster-file/heal.js";
-import type { Diagnosis } from "../../engine/diagnosis/diagnosis.js";
-import type { Finding } from "../../engine/diagnosis/finding.js";
-import { repairFor } from "../../engine/diagnosis/repair.js";
-import { deadlineOf } from "../../engine/observe/health.js";
-import { wait, type Decision } from "../heal/decision.js";
-import type { Case } from "../heal/case.js";
-import { decide } from "../heal/policy.js";
-import { isServingVoter, sightOf, withSight, type History, type Sight } from "../heal/sight.js";
-import { noHealingMemory, type HealingMemory } from "../heal/stored.js";
-import { observeApi } from "../watch/api.js";
-import type { HostSite } from "../../world/upkeep-world.js";
-import type { Context } from "../connect/context.js";
-import { doctor } from "../doctor/doctor.js";
-import { heardLinks } from "../../engine/observe/unheard-peers.js";
+import { noHealing } from "../../cluster-file/heal.ts";
+import type { Diagnosis } from "../../engine/diagnosis/diagnosis.ts";
+import type { Finding } from "../../engine/diagnosis/finding.ts";
+import { repairFor } from "../../engine/diagnosis/repair.ts";
+import { deadlineOf } from "../../engine/observe/health.ts";
+import { wait, type Decision } from "../heal/decision.ts";
+import type { Case } from "../heal/case.ts";
+import { decide } from "../heal/policy.ts";
+import { isServingVoter, sightOf, withSight, type History, type Sight } from "../heal/sight.ts";
+import { noHealingMemory, type HealingMemory } from "../heal/stored.ts";
+import { observeApi } from "../watch/api.ts";
+import type { HostSite } from "../../world/upkeep-world.ts";
+import type { Context } from "../connect/context.ts";
+import { doctor } from "../doctor/doctor.ts";
+import { heardLinks } from "../../engine/observe/unheard-peers.ts";
 
 export interface Asking {
   readonly member: string;

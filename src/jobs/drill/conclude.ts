@@ -5,15 +5,15 @@ import type {
   DrillPromise,
   DrillReport,
   DrillTimeline,
-} from "../../adapters/records/drill-report.js";
-import { drillName, isCut, isLoss } from "../../cluster-file/drill.js";
-import type { Spec } from "../../cluster-file/spec.js";
-import { adviceAfter } from "./advice.js";
-import type { Seen } from "./course.js";
-import { witnessName, type History, type Read, type Write } from "./history.js";
-import { promisesOfFault, promisesOfHealing } from "./promises.js";
-import { reportOf, spareOf, type Subject } from "./report.js";
-import { electionsIn, raisedTermAlone, type Sighting } from "./sightings.js";
+} from "../../adapters/records/drill-report.ts";
+import { drillName, isCut, isLoss } from "../../cluster-file/drill.ts";
+import type { Spec } from "../../cluster-file/spec.ts";
+import { adviceAfter } from "./advice.ts";
+import type { Seen } from "./course.ts";
+import { witnessName, type History, type Read, type Write } from "./history.ts";
+import { promisesOfFault, promisesOfHealing } from "./promises.ts";
+import { reportOf, spareOf, type Subject } from "./report.ts";
+import { electionsIn, raisedTermAlone, type Sighting } from "./sightings.ts";
 
 export interface Ended extends Readonly<Seen> {
   readonly subject: Subject;

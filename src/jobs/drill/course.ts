@@ -1,24 +1,24 @@
 /** The course of one drill under its lock: the clients, the stages of its plan, and after a loss the repair. */
-import type { Loss } from "../../adapters/records/drill-report.js";
-import { invariant, QuorateError } from "../../base/errors/errors.js";
-import { electionMsIn, isCut, isLoss, roleFor, type Drill, type Fault } from "../../cluster-file/drill.js";
-import type { StagesResult } from "../../engine/apply/run-stages.js";
-import type { RunEvent } from "../../engine/apply/events.js";
-import { failureOf } from "../../engine/apply/step-events.js";
-import { reachableHost, servingUrl, type Observation } from "../../engine/observe/observation.js";
-import { observe } from "../../engine/observe/observe.js";
-import { isFit } from "../../engine/plan/rules/reliable-members.js";
-import type { ApplyPlanOptions } from "../run/apply-plan.js";
-import { dependentsLeftDown } from "./effects.js";
-import type { History } from "./history.js";
-import { removeDrillKeys, startLoad } from "./load.js";
-import { drillPrefix } from "./report.js";
-import { DrillLookout, type Voter } from "./lookout.js";
-import { WayBack, type Healed, type Healing } from "./loss.js";
-import { wasCutOff, wasFrozen, type Sighting, type Span } from "./sightings.js";
-import { underLoad } from "./under-load.js";
-import { untilHealthy } from "./until-healthy.js";
-import type { Verdict } from "./verdict.js";
+import type { Loss } from "../../adapters/records/drill-report.ts";
+import { invariant, QuorateError } from "../../base/errors/errors.ts";
+import { electionMsIn, isCut, isLoss, roleFor, type Drill, type Fault } from "../../cluster-file/drill.ts";
+import type { StagesResult } from "../../engine/apply/run-stages.ts";
+import type { RunEvent } from "../../engine/apply/events.ts";
+import { failureOf } from "../../engine/apply/step-events.ts";
+import { reachableHost, servingUrl, type Observation } from "../../engine/observe/observation.ts";
+import { observe } from "../../engine/observe/observe.ts";
+import { isFit } from "../../engine/plan/rules/reliable-members.ts";
+import type { ApplyPlanOptions } from "../run/apply-plan.ts";
+import { dependentsLeftDown } from "./effects.ts";
+import type { History } from "./history.ts";
+import { removeDrillKeys, startLoad } from "./load.ts";
+import { drillPrefix } from "./report.ts";
+import { DrillLookout, type Voter } from "./lookout.ts";
+import { WayBack, type Healed, type Healing } from "./loss.ts";
+import { wasCutOff, wasFrozen, type Sighting, type Span } from "./sightings.ts";
+import { underLoad } from "./under-load.ts";
+import { untilHealthy } from "./until-healthy.ts";
+import type { Verdict } from "./verdict.ts";
 
 /** What a drill has seen. Times are on the clock of the history. */
 export interface Seen {

@@ -1,14 +1,14 @@
-import type { DrillReport, LeftOutDrill } from "../../adapters/records/drill-report.js";
-import { catalogue } from "../../base/errors/catalogue.js";
-import { allDrills, drillName, type Drill } from "../../cluster-file/drill.js";
-import { effectsOfDrills } from "./effects.js";
-import { startHelpersInTurn } from "../connect/workload/open-in-turn.js";
-import type { HostSite } from "../../world/upkeep-world.js";
-import type { ChangeOptions } from "../run/options.js";
-import { demandSameName, obtainConsent, type NameOptions } from "../run/consent.js";
-import type { Context } from "../connect/context.js";
-import type { JobEvent } from "../events.js";
-import { drillOnce, finishEarlier, prepareDrill, type DrillResult } from "./drill.js";
+import type { DrillReport, LeftOutDrill } from "../../adapters/records/drill-report.ts";
+import { catalogue } from "../../base/errors/catalogue.ts";
+import { allDrills, drillName, type Drill } from "../../cluster-file/drill.ts";
+import { effectsOfDrills } from "./effects.ts";
+import { startHelpersInTurn } from "../connect/workload/open-in-turn.ts";
+import type { HostSite } from "../../world/upkeep-world.ts";
+import type { ChangeOptions } from "../run/options.ts";
+import { demandSameName, obtainConsent, type NameOptions } from "../run/consent.ts";
+import type { Context } from "../connect/context.ts";
+import type { JobEvent } from "../events.ts";
+import { drillOnce, finishEarlier, prepareDrill, type DrillResult } from "./drill.ts";
 
 export interface DrillAllOptions extends Omit<ChangeOptions, "dryRun">, NameOptions {}
 

@@ -1,18 +1,18 @@
-import type { DrillReport } from "../../adapters/records/drill-report.js";
-import { isLoss } from "../../cluster-file/drill.js";
-import { applyDrill, type Drilled } from "./apply-drill.js";
-import { drillPlanning, type DrillOptions } from "./plan-drill.js";
-import { startHelpersInTurn } from "../connect/workload/open-in-turn.js";
-import type { HostSite } from "../../world/upkeep-world.js";
-import { makeChange, prepare, type Change } from "../run/change.js";
-import type { ChangeOptions } from "../run/options.js";
-import type { Prepared } from "../run/prepared.js";
-import type { ChangeResult } from "../run/result.js";
-import { demandMembers } from "../run/check-options.js";
-import { demandSameName, type NameOptions } from "../run/consent.js";
-import type { Context } from "../connect/context.js";
-import { finishLast } from "./finish.js";
-import { DrillHealing } from "./healing.js";
+import type { DrillReport } from "../../adapters/records/drill-report.ts";
+import { isLoss } from "../../cluster-file/drill.ts";
+import { applyDrill, type Drilled } from "./apply-drill.ts";
+import { drillPlanning, type DrillOptions } from "./plan-drill.ts";
+import { startHelpersInTurn } from "../connect/workload/open-in-turn.ts";
+import type { HostSite } from "../../world/upkeep-world.ts";
+import { makeChange, prepare, type Change } from "../run/change.ts";
+import type { ChangeOptions } from "../run/options.ts";
+import type { Prepared } from "../run/prepared.ts";
+import type { ChangeResult } from "../run/result.ts";
+import { demandMembers } from "../run/check-options.ts";
+import { demandSameName, type NameOptions } from "../run/consent.ts";
+import type { Context } from "../connect/context.ts";
+import { finishLast } from "./finish.ts";
+import { DrillHealing } from "./healing.ts";
 
 export interface RunDrillOptions extends ChangeOptions, NameOptions, DrillOptions {}
 

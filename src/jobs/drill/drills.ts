@@ -1,5 +1,5 @@
-import type { DrillReport } from "../../adapters/records/drill-report.js";
-import type { Context } from "../connect/context.js";
+import type { DrillReport } from "../../adapters/records/drill-report.ts";
+import type { Context } from "../connect/context.ts";
 
 /** The reports of this operator's drills, newest first. */
 export const drills = (context: Context): Promise<readonly DrillReport[]> =>

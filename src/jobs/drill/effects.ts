@@ -1,13 +1,13 @@
 /** What drills set off beside etcd: named before one consent covers several, and looked for after each. */
-import { dependentsIn } from "../../adapters/host/set-off.js";
-import type { Drill } from "../../cluster-file/drill.js";
-import { reachableHost, type Observation } from "../../engine/observe/observation.js";
-import { questionFor } from "../../engine/observe/question.js";
-import { effectProblems } from "../../engine/plan/hazards/stop-effects.js";
-import type { Problem } from "../../engine/plan/plan.js";
-import { disturbanceOf } from "../../engine/plan/rules/drill.js";
-import type { HostSite } from "../../world/upkeep-world.js";
-import { planDrill } from "./plan-drill.js";
+import { dependentsIn } from "../../adapters/host/set-off.ts";
+import type { Drill } from "../../cluster-file/drill.ts";
+import { reachableHost, type Observation } from "../../engine/observe/observation.ts";
+import { questionFor } from "../../engine/observe/question.ts";
+import { effectProblems } from "../../engine/plan/hazards/stop-effects.ts";
+import type { Problem } from "../../engine/plan/plan.ts";
+import { disturbanceOf } from "../../engine/plan/rules/drill.ts";
+import type { HostSite } from "../../world/upkeep-world.ts";
+import { planDrill } from "./plan-drill.ts";
 
 /** Any member may get any fault, since the leader changes. A refusal is reported when its drill is left out. */
 export async function effectsOfDrills({ spec, world }: HostSite, drills: readonly Drill[]): Promise<Problem[]> {

@@ -1,20 +1,20 @@
 /** Ends what the last drill has left, if it was killed or its repair has failed. */
-import type { DrillReport, Loss } from "../../adapters/records/drill-report.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import { again, byHand } from "../../base/errors/advice.js";
-import { runName } from "../../engine/apply/apply.js";
-import { holderOf, takeLock } from "../../engine/apply/lock.js";
-import { firstOf } from "../../engine/plan/rules/reliable-members.js";
-import type { HostSite } from "../../world/upkeep-world.js";
-import type { Context } from "../connect/context.js";
-import type { HealAction } from "../heal/decision.js";
-import type { ChangeOptions } from "../run/options.js";
-import type { ChangeResult } from "../run/result.js";
-import { recordDrill } from "./apply-drill.js";
-import { removeDrillKeys } from "./load.js";
-import { listedMembers, repairLoss, type Listed } from "./repair-loss.js";
-import { finishedReport, isUnfinished } from "./report.js";
-import { untilHealthy } from "./until-healthy.js";
+import type { DrillReport, Loss } from "../../adapters/records/drill-report.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { again, byHand } from "../../base/errors/advice.ts";
+import { runName } from "../../engine/apply/apply.ts";
+import { holderOf, takeLock } from "../../engine/apply/lock.ts";
+import { firstOf } from "../../engine/plan/rules/reliable-members.ts";
+import type { HostSite } from "../../world/upkeep-world.ts";
+import type { Context } from "../connect/context.ts";
+import type { HealAction } from "../heal/decision.ts";
+import type { ChangeOptions } from "../run/options.ts";
+import type { ChangeResult } from "../run/result.ts";
+import { recordDrill } from "./apply-drill.ts";
+import { removeDrillKeys } from "./load.ts";
+import { listedMembers, repairLoss, type Listed } from "./repair-loss.ts";
+import { finishedReport, isUnfinished } from "./report.ts";
+import { untilHealthy } from "./until-healthy.ts";
 
 export interface Finished extends ChangeResult {
   readonly drill: DrillReport;

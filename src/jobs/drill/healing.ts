@@ -1,22 +1,22 @@
 /** Healing's part in lose-data and lose-host. */
-import type { Loss } from "../../adapters/records/drill-report.js";
-import { QuorateError, QuorateErrors } from "../../base/errors/errors.js";
-import { again, byHand } from "../../base/errors/advice.js";
-import type { MemberSpec, Spec } from "../../cluster-file/spec.js";
-import { errorOf } from "../../data/backup/failure.js";
-import type { HostSite } from "../../world/upkeep-world.js";
-import { backup } from "../backup/backup.js";
-import type { Context } from "../connect/context.js";
-import type { JobEvent } from "../events.js";
-import type { HealAction, Hold } from "../heal/decision.js";
-import { closedPort, surveySpare, withSpare } from "../heal/spares.js";
-import type { HealingMemory } from "../heal/stored.js";
-import { rehearse } from "../rehearse/rehearse.js";
-import type { JobOptions } from "../run/job.js";
-import { awaitDecision } from "./await-decision.js";
-import { lent, withHosts } from "./lent-context.js";
-import type { Healed, Healing, HealingRun } from "./loss.js";
-import { repairLoss } from "./repair-loss.js";
+import type { Loss } from "../../adapters/records/drill-report.ts";
+import { QuorateError, QuorateErrors } from "../../base/errors/errors.ts";
+import { again, byHand } from "../../base/errors/advice.ts";
+import type { MemberSpec, Spec } from "../../cluster-file/spec.ts";
+import { errorOf } from "../../data/backup/failure.ts";
+import type { HostSite } from "../../world/upkeep-world.ts";
+import { backup } from "../backup/backup.ts";
+import type { Context } from "../connect/context.ts";
+import type { JobEvent } from "../events.ts";
+import type { HealAction, Hold } from "../heal/decision.ts";
+import { closedPort, surveySpare, withSpare } from "../heal/spares.ts";
+import type { HealingMemory } from "../heal/stored.ts";
+import { rehearse } from "../rehearse/rehearse.ts";
+import type { JobOptions } from "../run/job.ts";
+import { awaitDecision } from "./await-decision.ts";
+import { lent, withHosts } from "./lent-context.ts";
+import type { Healed, Healing, HealingRun } from "./loss.ts";
+import { repairLoss } from "./repair-loss.ts";
 
 /** These show another failure, and nothing about the repair. */
 const ofOtherFailures: readonly string[] = ["no-quorum", "several", "alarm"];

@@ -1,8 +1,8 @@
 /** The context of the jobs that a drill runs while it has the lock. */
-import type { Host } from "../../adapters/host/host.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import type { Spec } from "../../cluster-file/spec.js";
-import type { Context } from "../connect/context.js";
+import type { Host } from "../../adapters/host/host.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import type { Spec } from "../../cluster-file/spec.ts";
+import type { Context } from "../connect/context.ts";
 
 /** Each job gets these hosts in place of those of its own world, by the member's name. */
 export function withHosts(context: Context, hosts: ReadonlyMap<string, Host>): Context {

@@ -1,12 +1,12 @@
 /** The workload of a drill on the operator's cluster. */
-import { electionMsIn } from "../../cluster-file/drill.js";
-import type { Spec } from "../../cluster-file/spec.js";
-import { invariant } from "../../base/errors/errors.js";
-import { EtcdError, type Cluster } from "../../adapters/etcd/cluster.js";
-import { prefixEnd } from "../../adapters/etcd/keys/bytes.js";
-import { clientOf } from "./clients/client.js";
-import { startWorkload, type Workload } from "./clients/workload.js";
-import { drillPrefix } from "./report.js";
+import { electionMsIn } from "../../cluster-file/drill.ts";
+import type { Spec } from "../../cluster-file/spec.ts";
+import { invariant } from "../../base/errors/errors.ts";
+import { EtcdError, type Cluster } from "../../adapters/etcd/cluster.ts";
+import { prefixEnd } from "../../adapters/etcd/keys/bytes.ts";
+import { clientOf } from "./clients/client.ts";
+import { startWorkload, type Workload } from "./clients/workload.ts";
+import { drillPrefix } from "./report.ts";
 
 /**
  * @param urls client URLs of the voters

@@ -1,8 +1,8 @@
 /** Asks every member for its status throughout a drill, and ends the fault when a second member gets into trouble. */
-import { EtcdError, type Cluster, type MemberStatus } from "../../adapters/etcd/cluster.js";
-import type { Clock } from "../../base/time/clock.js";
-import type { Lookout } from "../../world/world.js";
-import type { Sighting, Span } from "./sightings.js";
+import { EtcdError, type Cluster, type MemberStatus } from "../../adapters/etcd/cluster.ts";
+import type { Clock } from "../../base/time/clock.ts";
+import type { Lookout } from "../../world/world.ts";
+import type { Sighting, Span } from "./sightings.ts";
 
 export interface Voter {
   readonly name: string;

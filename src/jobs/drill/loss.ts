@@ -1,11 +1,11 @@
 /** The time from the loss of a member until healing has removed it, in which its host may still put it back. */
-import type { Host } from "../../adapters/host/host.js";
-import type { Loss } from "../../adapters/records/drill-report.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import type { Clock } from "../../base/time/clock.js";
-import type { MemberSpec } from "../../cluster-file/spec.js";
-import type { HashComparison } from "../../engine/observe/hashes.js";
-import { returnOf, returnSeconds, type ScheduleReturn } from "../../engine/steps/schedule-return.js";
+import type { Host } from "../../adapters/host/host.ts";
+import type { Loss } from "../../adapters/records/drill-report.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import type { Clock } from "../../base/time/clock.ts";
+import type { MemberSpec } from "../../cluster-file/spec.ts";
+import type { HashComparison } from "../../engine/observe/hashes.ts";
+import { returnOf, returnSeconds, type ScheduleReturn } from "../../engine/steps/schedule-return.ts";
 
 /** Healing's own decision and jobs, under the drill's lock. */
 export interface Healing {

@@ -1,11 +1,11 @@
 /** Chooses the fault of a drill, and plans it. */
-import { QuorateError } from "../../base/errors/errors.js";
-import { faults, isCut, type Fault } from "../../cluster-file/drill.js";
-import type { Spec } from "../../cluster-file/spec.js";
-import type { Plan } from "../../engine/plan/plan.js";
-import type { World } from "../../world/world.js";
-import { settledPlan } from "../run/settled-plan.js";
-import type { PlanOptions, Survey } from "../run/survey/survey.js";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { faults, isCut, type Fault } from "../../cluster-file/drill.ts";
+import type { Spec } from "../../cluster-file/spec.ts";
+import type { Plan } from "../../engine/plan/plan.ts";
+import type { World } from "../../world/world.ts";
+import { settledPlan } from "../run/settled-plan.ts";
+import type { PlanOptions, Survey } from "../run/survey/survey.ts";
 
 export interface DrillOptions {
   /** By default "kill-follower" with `member`, and otherwise the one that follows the fault of the last drill. */

@@ -1,10 +1,10 @@
 /** What a drill expects of the cluster, and what it saw. Pure. */
-import type { DrillPromise } from "../../adapters/records/drill-report.js";
-import { isCut, roleFor, type Drill } from "../../cluster-file/drill.js";
-import { witnessName, type History, type Write } from "./history.js";
-import type { Healed } from "./loss.js";
-import { electionsIn, within, type Sighting, type Span } from "./sightings.js";
-import type { FindingKind, Verdict } from "./verdict.js";
+import type { DrillPromise } from "../../adapters/records/drill-report.ts";
+import { isCut, roleFor, type Drill } from "../../cluster-file/drill.ts";
+import { witnessName, type History, type Write } from "./history.ts";
+import type { Healed } from "./loss.ts";
+import { electionsIn, within, type Sighting, type Span } from "./sightings.ts";
+import type { FindingKind, Verdict } from "./verdict.ts";
 
 export interface FaultSeen extends Drill {
   readonly member: string;

@@ -1,26 +1,26 @@
 /** Runs the job that healing has chosen for a lost member, compares the data, and tidies up. */
-import type { Loss } from "../../adapters/records/drill-report.js";
-import { writeReplacements } from "../../adapters/records/healing.js";
-import { byHand, quorate } from "../../base/errors/advice.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import { endpointChange, fileChange, withReplacements } from "../../cluster-file/replacements.js";
-import { compareHashes, type HashComparison } from "../../engine/observe/hashes.js";
-import { isOverride, type Plan } from "../../engine/plan/plan.js";
-import { asideParents } from "../../engine/steps/schedule-return.js";
-import { adviceFor } from "../../platforms/of-cluster.js";
-import type { Healed } from "./loss.js";
-import { isByDropIn } from "../../engine/conformance/deviation.js";
-import { faultOfSpare, objectionToPlan } from "../heal/admit.js";
-import { titleOf, type HealAction } from "../heal/decision.js";
-import { observeApi } from "../watch/api.js";
-import type { HostSite } from "../../world/upkeep-world.js";
-import type { ChangeOptions } from "../run/options.js";
-import type { Decide } from "../run/prepared.js";
-import type { ChangeResult } from "../run/result.js";
-import type { Context } from "../connect/context.js";
-import type { JobEvent } from "../events.js";
-import { newReplacements, runAction } from "../heal/heal.js";
-import { lostHost, withHosts, withSpec } from "./lent-context.js";
+import type { Loss } from "../../adapters/records/drill-report.ts";
+import { writeReplacements } from "../../adapters/records/healing.ts";
+import { byHand, quorate } from "../../base/errors/advice.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { endpointChange, fileChange, withReplacements } from "../../cluster-file/replacements.ts";
+import { compareHashes, type HashComparison } from "../../engine/observe/hashes.ts";
+import { isOverride, type Plan } from "../../engine/plan/plan.ts";
+import { asideParents } from "../../engine/steps/schedule-return.ts";
+import { adviceFor } from "../../platforms/of-cluster.ts";
+import type { Healed } from "./loss.ts";
+import { isByDropIn } from "../../engine/conformance/deviation.ts";
+import { faultOfSpare, objectionToPlan } from "../heal/admit.ts";
+import { titleOf, type HealAction } from "../heal/decision.ts";
+import { observeApi } from "../watch/api.ts";
+import type { HostSite } from "../../world/upkeep-world.ts";
+import type { ChangeOptions } from "../run/options.ts";
+import type { Decide } from "../run/prepared.ts";
+import type { ChangeResult } from "../run/result.ts";
+import type { Context } from "../connect/context.ts";
+import type { JobEvent } from "../events.ts";
+import { newReplacements, runAction } from "../heal/heal.ts";
+import { lostHost, withHosts, withSpec } from "./lent-context.ts";
 
 export interface LossRepair extends ChangeOptions {
   readonly loss: Loss;

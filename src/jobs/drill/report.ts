@@ -1,8 +1,8 @@
 /** Combines what the clients got and what happened to the member into the verdict of a drill. Pure. */
-import type { DrillPromise, DrillReport } from "../../adapters/records/drill-report.js";
-import type { Healed } from "./loss.js";
-import { promisesToClients } from "./promises.js";
-import { changeName, controlName, type Verdict } from "./verdict.js";
+import type { DrillPromise, DrillReport } from "../../adapters/records/drill-report.ts";
+import type { Healed } from "./loss.ts";
+import { promisesToClients } from "./promises.ts";
+import { changeName, controlName, type Verdict } from "./verdict.ts";
 
 /** Drills write and delete keys only below this prefix. */
 export const drillPrefix = "quorate-drill/";

@@ -1,21 +1,21 @@
 /** Performs the stages of a drill while clients use the cluster. */
-import type { DrillReport } from "../../adapters/records/drill-report.js";
-import { byHand, quorate } from "../../base/errors/advice.js";
-import { count } from "../../base/errors/count.js";
-import { QuorateError, type ErrorCode } from "../../base/errors/errors.js";
-import type { Clock } from "../../base/time/clock.js";
-import { milliseconds } from "../../base/time/monotonic.js";
-import type { Spec } from "../../cluster-file/spec.js";
-import type { Ending, Report } from "../../engine/apply/apply.js";
-import type { StagesResult } from "../../engine/apply/run-stages.js";
-import { failureOf } from "../../engine/apply/step-events.js";
-import type { Deviation } from "../../engine/conformance/deviation.js";
-import { adviceFor } from "../../platforms/of-cluster.js";
-import type { Workload } from "./clients/workload.js";
-import type { History } from "./history.js";
-import { judge } from "./oracle/judge.js";
-import type { DrillEvidence } from "./report.js";
-import { changeName, defaultLimits } from "./verdict.js";
+import type { DrillReport } from "../../adapters/records/drill-report.ts";
+import { byHand, quorate } from "../../base/errors/advice.ts";
+import { count } from "../../base/errors/count.ts";
+import { QuorateError, type ErrorCode } from "../../base/errors/errors.ts";
+import type { Clock } from "../../base/time/clock.ts";
+import { milliseconds } from "../../base/time/monotonic.ts";
+import type { Spec } from "../../cluster-file/spec.ts";
+import type { Ending, Report } from "../../engine/apply/apply.ts";
+import type { StagesResult } from "../../engine/apply/run-stages.ts";
+import { failureOf } from "../../engine/apply/step-events.ts";
+import type { Deviation } from "../../engine/conformance/deviation.ts";
+import { adviceFor } from "../../platforms/of-cluster.ts";
+import type { Workload } from "./clients/workload.ts";
+import type { History } from "./history.ts";
+import { judge } from "./oracle/judge.ts";
+import type { DrillEvidence } from "./report.ts";
+import { changeName, defaultLimits } from "./verdict.ts";
 
 /** Milliseconds for which the clients run before the fault, and after the member is back. */
 const calmMs = 3_000;

@@ -1,6 +1,6 @@
 /** Waits for a member that its host has put back. */
-import { proveHealth } from "../../engine/observe/health.js";
-import type { HostSite } from "../../world/upkeep-world.js";
+import { proveHealth } from "../../engine/observe/health.ts";
+import type { HostSite } from "../../world/upkeep-world.ts";
 
 /** A member reads its whole database at its start. */
 const patienceMs = 120_000;

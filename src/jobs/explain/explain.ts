@@ -1,8 +1,8 @@
 /** What an error code means and what to do about it, from the reference that comes with the package. */
-import { catalogue } from "../../base/errors/catalogue.js";
-import { QuorateError, type ErrorCode } from "../../base/errors/errors.js";
-import { byHand, withoutCluster } from "../../base/errors/advice.js";
-import { packageText } from "../../base/files/package-file.js";
+import { catalogue } from "../../base/errors/catalogue.ts";
+import { QuorateError, type ErrorCode } from "../../base/errors/errors.ts";
+import { byHand, withoutCluster } from "../../base/errors/advice.ts";
+import { packageText } from "../../base/files/package-file.ts";
 
 export interface Explanation {
   readonly code: ErrorCode;

@@ -1,19 +1,19 @@
-import { quorateText } from "../../base/errors/instructions.js";
-import type { LiveUsers } from "../../cluster-file/auth-spec.js";
-import { allows, type NeededUser } from "../../cluster-file/needed-user.js";
-import type { Spec } from "../../cluster-file/spec.js";
-import { additionForClient, type UserAddition } from "../../cluster-file/user-addition.js";
-import { isAuthOn } from "../../engine/observe/full-access.js";
-import { demandNotKept } from "../../platforms/of-cluster.js";
-import { neededUserOf, type ClientExport, type ExportChoice, type ExportedClient } from "./clients/client-request.js";
-import { exportDirectory } from "./clients/export-directory.js";
-import { checkLimitedKey } from "./clients/limited-key.js";
-import { forgetExports } from "./clients/record-export.js";
-import type { World } from "../../world/world.js";
-import type { Context } from "../connect/context.js";
-import { withCurrentFile } from "../run/applied/applied-values.js";
-import { withSharedRecords, type AccessNote } from "../run/share-records.js";
-import { applyUser, specWith, usersNow } from "../up/provide-user.js";
+import { quorateText } from "../../base/errors/instructions.ts";
+import type { LiveUsers } from "../../cluster-file/auth-spec.ts";
+import { allows, type NeededUser } from "../../cluster-file/needed-user.ts";
+import type { Spec } from "../../cluster-file/spec.ts";
+import { additionForClient, type UserAddition } from "../../cluster-file/user-addition.ts";
+import { isAuthOn } from "../../engine/observe/full-access.ts";
+import { demandNotKept } from "../../platforms/of-cluster.ts";
+import { neededUserOf, type ClientExport, type ExportChoice, type ExportedClient } from "./clients/client-request.ts";
+import { exportDirectory } from "./clients/export-directory.ts";
+import { checkLimitedKey } from "./clients/limited-key.ts";
+import { forgetExports } from "./clients/record-export.ts";
+import type { World } from "../../world/world.ts";
+import type { Context } from "../connect/context.ts";
+import { withCurrentFile } from "../run/applied/applied-values.ts";
+import { withSharedRecords, type AccessNote } from "../run/share-records.ts";
+import { applyUser, specWith, usersNow } from "../up/provide-user.ts";
 
 /**
  * Write the settings of a program that uses the cluster, and a client certificate of its own. With authentication, a
@@ -30,9 +30,9 @@ async function exportFor(given: Context, context: Context, request: ClientExport
   const ofFile = await context.readSpec();
   const needed = neededUserOf(ofFile, request);
   // Loaded here, since they load the library for YAML.
-  const { exportClientFiles } = await import("./clients/export-client.js");
-  const { addedUser } = await import("../run/applied/added-user.js");
-  const { writeUsers } = await import("../run/users-in-file.js");
+  const { exportClientFiles } = await import("./clients/export-client.ts");
+  const { addedUser } = await import("../run/applied/added-user.ts");
+  const { writeUsers } = await import("../run/users-in-file.ts");
   const now = await usersNow(context);
   const { isFormed, live } = now;
   const wanted = additionIn(ofFile, needed, live);

@@ -1,11 +1,11 @@
 /** `quorate export etcdctl` and `quorate export env`: variables for a shell. */
-import { demandNotKept } from "../../platforms/of-cluster.js";
-import { demandClient } from "../connect/ask-health.js";
-import type { Context } from "../connect/context.js";
-import { withAppliedValues } from "../run/applied/applied-values.js";
-import { demandMembers } from "../run/check-options.js";
-import { etcdctlEnvironment } from "./formats/etcdctl-environment.js";
-import { tutorialEnvironment } from "./formats/tutorial-environment.js";
+import { demandNotKept } from "../../platforms/of-cluster.ts";
+import { demandClient } from "../connect/ask-health.ts";
+import type { Context } from "../connect/context.ts";
+import { withAppliedValues } from "../run/applied/applied-values.ts";
+import { demandMembers } from "../run/check-options.ts";
+import { etcdctlEnvironment } from "./formats/etcdctl-environment.ts";
+import { tutorialEnvironment } from "./formats/tutorial-environment.ts";
 
 /** @throws QuorateError E_NOT_SERVING when there is no client certificate yet */
 export async function exportEtcdctl(given: Context): Promise<string> {

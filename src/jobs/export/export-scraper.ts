@@ -2,29 +2,29 @@
 import { existsSync } from "node:fs";
 import { mkdir, readdir, rm, rmdir } from "node:fs/promises";
 import { join } from "node:path";
-import type { Spec } from "../../cluster-file/spec.js";
-import { metricsUrlOf } from "./formats/prometheus/scrape.js";
-import { quorateText } from "../../base/errors/instructions.js";
-import { ifThere } from "../../base/files/if-there.js";
-import { replaceFile } from "../../base/files/durable-file.js";
-import { entryPattern, ignoreInGit } from "../../base/files/git-ignore.js";
-import type { ClientIdentity } from "../../adapters/pki/authority.js";
-import { nowOf, type AuthorityOptions } from "../../adapters/pki/ca.js";
-import { hasKeptClient, isKeptClientValid, keptClient } from "../../adapters/pki/kept-client.js";
-import { byHand, joined, quorate } from "../../base/errors/advice.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import type { LiveUsers } from "../../cluster-file/auth-spec.js";
-import { readLiveUsers } from "../../engine/observe/auth.js";
-import { fullAccessRefused, isAuthOn, keysGiveAccess } from "../../engine/observe/full-access.js";
+import type { Spec } from "../../cluster-file/spec.ts";
+import { metricsUrlOf } from "./formats/prometheus/scrape.ts";
+import { quorateText } from "../../base/errors/instructions.ts";
+import { ifThere } from "../../base/files/if-there.ts";
+import { replaceFile } from "../../base/files/durable-file.ts";
+import { entryPattern, ignoreInGit } from "../../base/files/git-ignore.ts";
+import type { ClientIdentity } from "../../adapters/pki/authority.ts";
+import { nowOf, type AuthorityOptions } from "../../adapters/pki/ca.ts";
+import { hasKeptClient, isKeptClientValid, keptClient } from "../../adapters/pki/kept-client.ts";
+import { byHand, joined, quorate } from "../../base/errors/advice.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import type { LiveUsers } from "../../cluster-file/auth-spec.ts";
+import { readLiveUsers } from "../../engine/observe/auth.ts";
+import { fullAccessRefused, isAuthOn, keysGiveAccess } from "../../engine/observe/full-access.ts";
 import {
   acceptsWeakRoles,
   readWeakRoles,
   weakRolesRefused,
   weakRolesWarning,
-} from "../../engine/observe/weak-roles.js";
-import { platformKeeps } from "../../platforms/of-cluster.js";
-import type { World } from "../../world/world.js";
-import { demandClient } from "../connect/ask-health.js";
+} from "../../engine/observe/weak-roles.ts";
+import { platformKeeps } from "../../platforms/of-cluster.ts";
+import type { World } from "../../world/world.ts";
+import { demandClient } from "../connect/ask-health.ts";
 
 export type ScraperWorld = Pick<World, "authority"> & Partial<Pick<World, "cluster" | "ledger">>;
 

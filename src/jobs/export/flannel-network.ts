@@ -1,18 +1,18 @@
 import { isIPv4 } from "node:net";
 import { isDeepStrictEqual } from "node:util";
-import type { KeyValue } from "../../adapters/etcd/keys/api.js";
-import { bytesOf } from "../../adapters/etcd/keys/bytes.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import type { Spec } from "../../cluster-file/spec.js";
-import type { KeySet } from "../../data/keys/key-set.js";
-import { keyText } from "../../data/keys/key-text.js";
-import { demandNotKept } from "../../platforms/of-cluster.js";
-import type { Context } from "../connect/context.js";
-import { writeKeys } from "../keys/import.js";
-import { readKeys } from "../keys/read-keys.js";
-import { withAppliedValues } from "../run/applied/applied-values.js";
-import type { ChangeOptions } from "../run/options.js";
-import type { ChangeResult } from "../run/result.js";
+import type { KeyValue } from "../../adapters/etcd/keys/api.ts";
+import { bytesOf } from "../../adapters/etcd/keys/bytes.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import type { Spec } from "../../cluster-file/spec.ts";
+import type { KeySet } from "../../data/keys/key-set.ts";
+import { keyText } from "../../data/keys/key-text.ts";
+import { demandNotKept } from "../../platforms/of-cluster.ts";
+import type { Context } from "../connect/context.ts";
+import { writeKeys } from "../keys/import.ts";
+import { readKeys } from "../keys/read-keys.ts";
+import { withAppliedValues } from "../run/applied/applied-values.ts";
+import type { ChangeOptions } from "../run/options.ts";
+import type { ChangeResult } from "../run/result.ts";
 
 export interface FlannelNetworkOptions extends ChangeOptions {
   /** Overwrite a different configuration. Nodes that run keep the old network until flanneld restarts. */

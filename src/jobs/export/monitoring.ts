@@ -1,17 +1,17 @@
 /** Writes the files that Prometheus and Grafana read. */
 import { mkdir } from "node:fs/promises";
 import { join } from "node:path";
-import type { Spec } from "../../cluster-file/spec.js";
-import { grafanaBoard } from "./formats/grafana/board.js";
-import { ruleTests } from "./formats/prometheus/rule-tests.js";
-import { ruleFile } from "./formats/prometheus/rules.js";
-import { scrapeConfig, type ServeTarget } from "./formats/prometheus/scrape.js";
-import { replaceFile } from "../../base/files/durable-file.js";
-import { exportScraper, type ScraperOptions, type ScraperWorld } from "./export-scraper.js";
-import type { Context } from "../connect/context.js";
-import { withCurrentFile } from "../run/applied/applied-values.js";
-import { demandOwn, withExportErrors } from "../run/own-files.js";
-import { hasNotice, notice } from "../../base/files/notice.js";
+import type { Spec } from "../../cluster-file/spec.ts";
+import { grafanaBoard } from "./formats/grafana/board.ts";
+import { ruleTests } from "./formats/prometheus/rule-tests.ts";
+import { ruleFile } from "./formats/prometheus/rules.ts";
+import { scrapeConfig, type ServeTarget } from "./formats/prometheus/scrape.ts";
+import { replaceFile } from "../../base/files/durable-file.ts";
+import { exportScraper, type ScraperOptions, type ScraperWorld } from "./export-scraper.ts";
+import type { Context } from "../connect/context.ts";
+import { withCurrentFile } from "../run/applied/applied-values.ts";
+import { demandOwn, withExportErrors } from "../run/own-files.ts";
+import { hasNotice, notice } from "../../base/files/notice.ts";
 
 /**
  * Write `prometheus.yml`, `rules.yml`, `rules.test.yml`, and a client certificate for Prometheus if it needs one.

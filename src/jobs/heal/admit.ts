@@ -1,17 +1,17 @@
 /** Which plans healing may apply: a job plans from the cluster file, which may have unapplied edits. Pure. */
-import { byHand, command, quorate } from "../../base/errors/advice.js";
-import { catalogue } from "../../base/errors/catalogue.js";
-import { memberNamed, type Spec } from "../../cluster-file/spec.js";
-import { losesWrites } from "../../engine/copies/judge-copies.js";
-import type { SetAside } from "../../engine/copies/set-aside.js";
-import { reachableHost } from "../../engine/observe/observation.js";
-import { isOverride, type Plan } from "../../engine/plan/plan.js";
-import { kindOf, relocationIn, type Step } from "../../engine/steps/kinds.js";
-import type { Survey } from "../run/survey/survey.js";
-import { leave, wait, type HealAction, type Hold } from "./decision.js";
-import { holdFor, signOn } from "./host-signs.js";
-import { subjectOf } from "./stored.js";
-import { standingStop } from "../../engine/observe/stop-record.js";
+import { byHand, command, quorate } from "../../base/errors/advice.ts";
+import { catalogue } from "../../base/errors/catalogue.ts";
+import { memberNamed, type Spec } from "../../cluster-file/spec.ts";
+import { losesWrites } from "../../engine/copies/judge-copies.ts";
+import type { SetAside } from "../../engine/copies/set-aside.ts";
+import { reachableHost } from "../../engine/observe/observation.ts";
+import { isOverride, type Plan } from "../../engine/plan/plan.ts";
+import { kindOf, relocationIn, type Step } from "../../engine/steps/kinds.ts";
+import type { Survey } from "../run/survey/survey.ts";
+import { leave, wait, type HealAction, type Hold } from "./decision.ts";
+import { holdFor, signOn } from "./host-signs.ts";
+import { subjectOf } from "./stored.ts";
+import { standingStop } from "../../engine/observe/stop-record.ts";
 
 /** Data is set aside and never deleted, so this bounds what healing leaves on a host. */
 export const mostSetAside = 10;

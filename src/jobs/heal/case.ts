@@ -1,10 +1,10 @@
 /** What the policy is given. Types only. */
-import type { HealSpec } from "../../cluster-file/heal.js";
-import type { NoRepair, Repair } from "../../engine/diagnosis/repair.js";
-import type { Hold } from "./decision.js";
-import type { HealingPause } from "./reason.js";
-import type { History } from "./sight.js";
-import type { HealingMemory } from "./stored.js";
+import type { HealSpec } from "../../cluster-file/heal.ts";
+import type { NoRepair, Repair } from "../../engine/diagnosis/repair.ts";
+import type { Hold } from "./decision.ts";
+import type { HealingPause } from "./reason.ts";
+import type { History } from "./sight.ts";
+import type { HealingMemory } from "./stored.ts";
 
 export interface Case {
   readonly policy: HealSpec;

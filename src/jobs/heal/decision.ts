@@ -1,10 +1,10 @@
 /** What the policy answers. Pure. */
-import { byHand, namesText, quorate } from "../../base/errors/advice.js";
-import { advised } from "../../base/errors/instructions.js";
-import type { ByHand } from "../../base/errors/remedy.js";
-import type { HealSpec } from "../../cluster-file/heal.js";
-import type { Repair } from "../../engine/diagnosis/repair.js";
-import type { Reason } from "./reason.js";
+import { byHand, namesText, quorate } from "../../base/errors/advice.ts";
+import { advised } from "../../base/errors/instructions.ts";
+import type { ByHand } from "../../base/errors/remedy.ts";
+import type { HealSpec } from "../../cluster-file/heal.ts";
+import type { Repair } from "../../engine/diagnosis/repair.ts";
+import type { Reason } from "./reason.ts";
 
 export type HealAction =
   | { readonly kind: "rebuild"; readonly member: string; readonly repair?: Repair }

@@ -1,13 +1,13 @@
 /** Removes the records of stops that are over, before a later failure of the same host could pass for the old stop. */
-import type { MemberSpec, Spec } from "../../cluster-file/spec.js";
-import { reachableHost, type Observation } from "../../engine/observe/observation.js";
-import { observe } from "../../engine/observe/observe.js";
-import { standingStop, stopsOn, stopsPath, type StopRecord } from "../../engine/observe/stop-record.js";
-import { canWriteState } from "../../engine/observe/writable-disks.js";
-import { stateOwnerOf } from "../../engine/plan/desired.js";
-import { putStops } from "../../engine/steps/note-stop.js";
-import type { World } from "../../world/world.js";
-import { whileLocked } from "../run/locking.js";
+import type { MemberSpec, Spec } from "../../cluster-file/spec.ts";
+import { reachableHost, type Observation } from "../../engine/observe/observation.ts";
+import { observe } from "../../engine/observe/observe.ts";
+import { standingStop, stopsOn, stopsPath, type StopRecord } from "../../engine/observe/stop-record.ts";
+import { canWriteState } from "../../engine/observe/writable-disks.ts";
+import { stateOwnerOf } from "../../engine/plan/desired.ts";
+import { putStops } from "../../engine/steps/note-stop.ts";
+import type { World } from "../../world/world.ts";
+import { whileLocked } from "../run/locking.ts";
 
 interface OutdatedHost {
   readonly member: MemberSpec;

@@ -1,9 +1,9 @@
 /** What the policy wants when members have failed. Pure. */
-import { byHand, namesText, quorate } from "../../base/errors/advice.js";
-import { act, leave, seeDoctor, timeText, wait, withinGrace, type Decision, type Hold } from "./decision.js";
-import type { Case } from "./case.js";
-import { holdFor } from "./host-signs.js";
-import { hasFailed, lastedMs, memberIn, type MemberSight, type Sight, type Span } from "./sight.js";
+import { byHand, namesText, quorate } from "../../base/errors/advice.ts";
+import { act, leave, seeDoctor, timeText, wait, withinGrace, type Decision, type Hold } from "./decision.ts";
+import type { Case } from "./case.ts";
+import { holdFor } from "./host-signs.ts";
+import { hasFailed, lastedMs, memberIn, type MemberSight, type Sight, type Span } from "./sight.ts";
 
 /** Before the end of the grace period: the cause is examined, and later the plan is made. */
 const examineAheadMs = 60_000;

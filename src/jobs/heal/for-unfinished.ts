@@ -1,9 +1,9 @@
 /** What the policy wants for a rebuild or a replacement of its own that was cut short, or has failed. Pure. */
-import { byHand, quorate } from "../../base/errors/advice.js";
-import { act, leave, seeDoctor, timeText, wait, type Decision, type HealAction } from "./decision.js";
-import type { Case } from "./case.js";
-import { hasFailed, lastedMs, type MemberSight, type Sight } from "./sight.js";
-import { repairsIn, subjectOf, type HealingMemory, type StoredAction } from "./stored.js";
+import { byHand, quorate } from "../../base/errors/advice.ts";
+import { act, leave, seeDoctor, timeText, wait, type Decision, type HealAction } from "./decision.ts";
+import type { Case } from "./case.ts";
+import { hasFailed, lastedMs, type MemberSight, type Sight } from "./sight.ts";
+import { repairsIn, subjectOf, type HealingMemory, type StoredAction } from "./stored.ts";
 
 const mostAttempts = 3;
 

@@ -1,19 +1,19 @@
 /** The job of the library for each action of healing. */
-import { invariant } from "../../base/errors/errors.js";
-import { withReplacements, type Replacement } from "../../cluster-file/replacements.js";
-import type { Spec } from "../../cluster-file/spec.js";
-import { losesWrites } from "../../engine/copies/judge-copies.js";
-import { applyQuestion, carryOut, prepare } from "../run/change.js";
-import type { ChangeOptions } from "../run/options.js";
-import type { ChangeResult } from "../run/result.js";
-import type { Context } from "../connect/context.js";
-import { rebuild } from "../recover/rebuild.js";
-import { runRepair } from "../doctor/run-repair.js";
-import { settledPlan } from "../run/settled-plan.js";
-import { lossOfPlan } from "../recover/loss-of-plan.js";
-import type { HealAction } from "./decision.js";
-import type { PlanOptions } from "../run/survey/survey-values.js";
-import { withAppliedFile } from "../run/applied/applied-context.js";
+import { invariant } from "../../base/errors/errors.ts";
+import { withReplacements, type Replacement } from "../../cluster-file/replacements.ts";
+import type { Spec } from "../../cluster-file/spec.ts";
+import { losesWrites } from "../../engine/copies/judge-copies.ts";
+import { applyQuestion, carryOut, prepare } from "../run/change.ts";
+import type { ChangeOptions } from "../run/options.ts";
+import type { ChangeResult } from "../run/result.ts";
+import type { Context } from "../connect/context.ts";
+import { rebuild } from "../recover/rebuild.ts";
+import { runRepair } from "../doctor/run-repair.ts";
+import { settledPlan } from "../run/settled-plan.ts";
+import { lossOfPlan } from "../recover/loss-of-plan.ts";
+import type { HealAction } from "./decision.ts";
+import type { PlanOptions } from "../run/survey/survey-values.ts";
+import { withAppliedFile } from "../run/applied/applied-context.ts";
 
 export async function runAction(given: Context, action: HealAction, options: ChangeOptions): Promise<ChangeResult> {
   if (action.kind === "shrink" || action.kind === "rebuild") {

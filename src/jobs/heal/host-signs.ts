@@ -1,12 +1,12 @@
 /** What the host of a failed member shows against a repair: a person's work, or a disk that is not mounted. Pure. */
-import { byHand, quorate } from "../../base/errors/advice.js";
-import type { HostObservation } from "../../adapters/host/host.js";
-import type { MemberSpec } from "../../cluster-file/spec.js";
-import { missingDisk } from "../../engine/observe/marked-disks.js";
-import { leave, wait, type Hold } from "./decision.js";
-import { disksOn } from "../../engine/observe/disk-room.js";
-import type { RequestedStop } from "../../engine/observe/requested-stop.js";
-import { stopText } from "../../engine/observe/stop-text.js";
+import { byHand, quorate } from "../../base/errors/advice.ts";
+import type { HostObservation } from "../../adapters/host/host.ts";
+import type { MemberSpec } from "../../cluster-file/spec.ts";
+import { missingDisk } from "../../engine/observe/marked-disks.ts";
+import { leave, wait, type Hold } from "./decision.ts";
+import { disksOn } from "../../engine/observe/disk-room.ts";
+import type { RequestedStop } from "../../engine/observe/requested-stop.ts";
+import { stopText } from "../../engine/observe/stop-text.ts";
 
 export type HostSign =
   | { readonly kind: "removed" | "disabled" | "stopped" }

@@ -1,11 +1,11 @@
 /** The one decision of healing: act, wait, or leave it to a person. Pure. */
-import { byHand, quorate } from "../../base/errors/advice.js";
-import { act, leave, seeDoctor, timeText, wait, type Act, type Decision, type Hold } from "./decision.js";
-import type { Case } from "./case.js";
-import { forMembers } from "./for-members.js";
-import { forUnfinished } from "./for-unfinished.js";
-import { hasFailed, lastedMs, memberIn, type Sight } from "./sight.js";
-import { dayMs, repairsIn, repairsToday, subjectOf } from "./stored.js";
+import { byHand, quorate } from "../../base/errors/advice.ts";
+import { act, leave, seeDoctor, timeText, wait, type Act, type Decision, type Hold } from "./decision.ts";
+import type { Case } from "./case.ts";
+import { forMembers } from "./for-members.ts";
+import { forUnfinished } from "./for-unfinished.ts";
+import { hasFailed, lastedMs, memberIn, type Sight } from "./sight.ts";
+import { dayMs, repairsIn, repairsToday, subjectOf } from "./stored.ts";
 
 /** A backup counts as fresh for this long. */
 export const freshBackupMs = 3_600_000;

@@ -2,12 +2,12 @@
  * What healing knows of the cluster over time. The grace period is counted on a monotonic clock, and only over
  * observations. Pure.
  */
-import type { PeerLink } from "../../adapters/etcd/cluster.js";
-import type { Spec } from "../../cluster-file/spec.js";
-import { isHostDown } from "../../engine/plan/hazards/reach.js";
-import type { ApiState, Clues } from "../watch/api.js";
-import type { MemberState } from "../watch/api-state.js";
-import { diskFaultOn, signOn, type DiskFault, type HostSign } from "./host-signs.js";
+import type { PeerLink } from "../../adapters/etcd/cluster.ts";
+import type { Spec } from "../../cluster-file/spec.ts";
+import { isHostDown } from "../../engine/plan/hazards/reach.ts";
+import type { ApiState, Clues } from "../watch/api.ts";
+import type { MemberState } from "../watch/api-state.ts";
+import { diskFaultOn, signOn, type DiskFault, type HostSign } from "./host-signs.ts";
 
 /** One observation, without the values that change all the time. */
 export interface Sight {

@@ -1,13 +1,13 @@
 /** Whether a spare could join: `quorate plan` for the cluster with it added, its binaries, and the peer ports. */
-import { ifEtcdFails } from "../../adapters/etcd/cluster.js";
-import type { Host, Route } from "../../adapters/host/host.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import type { MemberSpec, Spec } from "../../cluster-file/spec.js";
-import { healthDeadline } from "../../engine/observe/health.js";
-import { reachableHost } from "../../engine/observe/observation.js";
-import type { World } from "../../world/world.js";
-import { planOf, survey } from "../run/survey/survey.js";
-import { faultOfSpare } from "./admit.js";
+import { ifEtcdFails } from "../../adapters/etcd/cluster.ts";
+import type { Host, Route } from "../../adapters/host/host.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import type { MemberSpec, Spec } from "../../cluster-file/spec.ts";
+import { healthDeadline } from "../../engine/observe/health.ts";
+import { reachableHost } from "../../engine/observe/observation.ts";
+import type { World } from "../../world/world.ts";
+import { planOf, survey } from "../run/survey/survey.ts";
+import { faultOfSpare } from "./admit.ts";
 
 export const withSpare = (spec: Spec, spare: MemberSpec): Spec => ({ ...spec, members: [...spec.members, spare] });
 

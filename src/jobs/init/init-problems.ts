@@ -1,11 +1,11 @@
 /** `init` writes no file that has a problem, so it reports each problem at its input, and not at a line. */
-import { QuorateError } from "../../base/errors/errors.js";
-import { byHand, joined, repeating } from "../../base/errors/advice.js";
-import { generally } from "../../base/errors/instructions.js";
-import type { Advised } from "../../base/errors/remedy.js";
-import { isLoopback } from "../../cluster-file/address.js";
-import type { Draft, DraftMember } from "../../cluster-file/draft.js";
-import type { InitFlags } from "../../cluster-file/init.js";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { byHand, joined, repeating } from "../../base/errors/advice.ts";
+import { generally } from "../../base/errors/instructions.ts";
+import type { Advised } from "../../base/errors/remedy.ts";
+import { isLoopback } from "../../cluster-file/address.ts";
+import type { Draft, DraftMember } from "../../cluster-file/draft.ts";
+import type { InitFlags } from "../../cluster-file/init.ts";
 
 /** The flags of `init`, and the files that they name. */
 interface Inputs extends InitFlags {

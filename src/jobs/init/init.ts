@@ -1,17 +1,17 @@
 /** Make the text of a new cluster file from flags, the tutorial's environment and cfssl's files. */
 import { resolve } from "node:path";
-import { QuorateError, QuorateErrors } from "../../base/errors/errors.js";
-import type { Draft, DraftTls } from "../../cluster-file/draft.js";
-import { writtenPath, type ReadOptions } from "../../cluster-file/file-context.js";
-import { draftFrom, type InitFlags } from "../../cluster-file/init.js";
-import { layouts, layoutUsers, type LayoutName } from "../../cluster-file/layouts.js";
-import { readSpec, type Reading } from "../../cluster-file/load.js";
-import { formatDays } from "../../cluster-file/quantities.js";
-import { resolveConsumers } from "../../cluster-file/resolve/resolve.js";
-import type { SuppliedPair } from "../../cluster-file/spec.js";
-import { readNamedText } from "../../cluster-file/text/named-file.js";
-import { writeSpec } from "../../cluster-file/write.js";
-import { atInput } from "./init-problems.js";
+import { QuorateError, QuorateErrors } from "../../base/errors/errors.ts";
+import type { Draft, DraftTls } from "../../cluster-file/draft.ts";
+import { writtenPath, type ReadOptions } from "../../cluster-file/file-context.ts";
+import { draftFrom, type InitFlags } from "../../cluster-file/init.ts";
+import { layouts, layoutUsers, type LayoutName } from "../../cluster-file/layouts.ts";
+import { readSpec, type Reading } from "../../cluster-file/load.ts";
+import { formatDays } from "../../cluster-file/quantities.ts";
+import { resolveConsumers } from "../../cluster-file/resolve/resolve.ts";
+import type { SuppliedPair } from "../../cluster-file/spec.ts";
+import { readNamedText } from "../../cluster-file/text/named-file.ts";
+import { writeSpec } from "../../cluster-file/write.ts";
+import { atInput } from "./init-problems.ts";
 
 /** Paths are relative to the folder `cwd`. */
 export interface InitRequest extends InitFlags, CaFiles {
@@ -104,7 +104,7 @@ async function cfsslOf(
   { members }: Draft,
 ): Promise<DraftTls | undefined> {
   if (caCsr === undefined && etcdCsr === undefined && caConfig === undefined) return undefined;
-  const { fromCfssl } = await import("../../adapters/pki/cfssl.js");
+  const { fromCfssl } = await import("../../adapters/pki/cfssl.ts");
   const named = (path: string | undefined): { path: string; text: string } | undefined =>
     path === undefined ? undefined : { path, text: readNamedText(cwd, path, "E_CFSSL") };
   const files = { caCsr: named(caCsr), etcdCsr: named(etcdCsr), caConfig: named(caConfig), profile };
@@ -143,7 +143,7 @@ async function caOf({ caCert, caKey }: CaFiles, cwd: string, file: string): Prom
       next: `add ${missing} FILE; cfssl calls the two files ca.pem and ca-key.pem`,
     });
   }
-  const { demandSigningCa } = await import("../../adapters/pki/signing-ca.js");
+  const { demandSigningCa } = await import("../../adapters/pki/signing-ca.ts");
   await demandSigningCa({ cert: resolve(cwd, caCert), key: resolve(cwd, caKey) }, Date.now());
   return { cert: writtenPath(caCert, cwd, file), key: writtenPath(caKey, cwd, file) };
 }

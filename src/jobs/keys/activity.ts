@@ -1,15 +1,15 @@
-import { asEtcdError, type MemberMetrics } from "../../adapters/etcd/cluster.js";
-import { prefixRange } from "../../adapters/etcd/keys/bytes.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import type { Connection } from "../../cluster-file/connection.js";
-import type { Activity } from "../../data/keys/usage/activity.js";
-import { requestsBetween } from "../../data/keys/usage/request-counts.js";
-import type { UsageChoice } from "../../data/keys/usage/usage.js";
-import { WriteTally } from "../../data/keys/usage/write-tally.js";
-import type { ConnectionWorld } from "../../world/world.js";
-import { demandClient } from "../connect/ask-health.js";
-import { currentMember } from "../connect/cluster-keys.js";
-import type { Context } from "../connect/context.js";
+import { asEtcdError, type MemberMetrics } from "../../adapters/etcd/cluster.ts";
+import { prefixRange } from "../../adapters/etcd/keys/bytes.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import type { Connection } from "../../cluster-file/connection.ts";
+import type { Activity } from "../../data/keys/usage/activity.ts";
+import { requestsBetween } from "../../data/keys/usage/request-counts.ts";
+import type { UsageChoice } from "../../data/keys/usage/usage.ts";
+import { WriteTally } from "../../data/keys/usage/write-tally.ts";
+import type { ConnectionWorld } from "../../world/world.ts";
+import { demandClient } from "../connect/ask-health.ts";
+import { currentMember } from "../connect/cluster-keys.ts";
+import type { Context } from "../connect/context.ts";
 
 export type ActivityOptions = ActivityChoice;
 

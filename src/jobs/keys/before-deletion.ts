@@ -1,32 +1,32 @@
 /** The keys from just before a deletion, as the source of a restore. */
-import type { Sealer } from "../../adapters/records/ledger.js";
-import { keepHistory, savePossibleValues } from "../../adapters/records/saved-histories.js";
-import { isExposed } from "../../adapters/records/saved-snapshots.js";
-import { adviceWord, byHand, joined, repeating } from "../../base/errors/advice.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import { hasClusterFile } from "../../cluster-file/connection.js";
-import type { KeyOrigin, KeySet } from "../../data/keys/key-set.js";
-import { keyArgument, keyText } from "../../data/keys/key-text.js";
-import { commandOn } from "../../data/keys/origin-command.js";
-import { obviousCandidate, type Candidate } from "../../data/undo/candidates.js";
-import type { Deletion } from "../../data/undo/deletion-report.js";
-import { doubtAbout } from "../../data/undo/doubts.js";
-import type { Change, KeyHistory, Subject } from "../../data/undo/history.js";
-import type { MemberPlace } from "../../data/undo/member-wals.js";
-import type { NamespacePlace } from "../../data/undo/namespace-deletions.js";
-import { lossesIn, type Loss } from "../../data/undo/other-losses.js";
-import { openKeys, possibleLines, possibleValues } from "../../data/undo/possible-values.js";
-import { undoingKeys } from "../../data/undo/undoing-keys.js";
-import { demandClient } from "../connect/ask-health.js";
-import { clusterKeys } from "../connect/cluster-keys.js";
-import type { Context } from "../connect/context.js";
-import { dataPlaceOf } from "../connect/discovery/discovered-member.js";
-import { withSnapshotFile } from "../connect/snapshot/snapshot-file.js";
-import type { ReadingChoice } from "../connect/snapshot/source-choice.js";
-import { inTransfer, type JobOptions } from "../run/job.js";
-import type { KeyChoice } from "./key-choice.js";
-import { sealingHistories, withIdentity } from "./save-history.js";
-import { searchDeletions, type FoundDeletions } from "./search-deletions.js";
+import type { Sealer } from "../../adapters/records/ledger.ts";
+import { keepHistory, savePossibleValues } from "../../adapters/records/saved-histories.ts";
+import { isExposed } from "../../adapters/records/saved-snapshots.ts";
+import { adviceWord, byHand, joined, repeating } from "../../base/errors/advice.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { hasClusterFile } from "../../cluster-file/connection.ts";
+import type { KeyOrigin, KeySet } from "../../data/keys/key-set.ts";
+import { keyArgument, keyText } from "../../data/keys/key-text.ts";
+import { commandOn } from "../../data/keys/origin-command.ts";
+import { obviousCandidate, type Candidate } from "../../data/undo/candidates.ts";
+import type { Deletion } from "../../data/undo/deletion-report.ts";
+import { doubtAbout } from "../../data/undo/doubts.ts";
+import type { Change, KeyHistory, Subject } from "../../data/undo/history.ts";
+import type { MemberPlace } from "../../data/undo/member-wals.ts";
+import type { NamespacePlace } from "../../data/undo/namespace-deletions.ts";
+import { lossesIn, type Loss } from "../../data/undo/other-losses.ts";
+import { openKeys, possibleLines, possibleValues } from "../../data/undo/possible-values.ts";
+import { undoingKeys } from "../../data/undo/undoing-keys.ts";
+import { demandClient } from "../connect/ask-health.ts";
+import { clusterKeys } from "../connect/cluster-keys.ts";
+import type { Context } from "../connect/context.ts";
+import { dataPlaceOf } from "../connect/discovery/discovered-member.ts";
+import { withSnapshotFile } from "../connect/snapshot/snapshot-file.ts";
+import type { ReadingChoice } from "../connect/snapshot/source-choice.ts";
+import { inTransfer, type JobOptions } from "../run/job.ts";
+import type { KeyChoice } from "./key-choice.ts";
+import { sealingHistories, withIdentity } from "./save-history.ts";
+import { searchDeletions, type FoundDeletions } from "./search-deletions.ts";
 
 /** What is restored. */
 export interface Target {
@@ -159,7 +159,7 @@ async function withMemberPlaces<T>(
     );
   if (connection.here === undefined)
     throw new QuorateError("E_NEEDS_HOSTS", "that needs a cluster file, or --here on a member's machine");
-  const { memberHere, onThisMachine } = await import("../connect/here/search.js");
+  const { memberHere, onThisMachine } = await import("../connect/here/search.ts");
   const place = dataPlaceOf((await memberHere(connection.here)).member);
   if (place === undefined) throw new QuorateError("E_NEEDS_HOSTS", "the member's data directory was not found");
   return onThisMachine((host) => work([{ host, place: { ...place, host: { kind: "local" } } }]));

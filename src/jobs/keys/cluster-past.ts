@@ -2,18 +2,18 @@
  * Whether stored revisions are those of the running cluster. After a restore or a loss of data, the same numbers mean
  * other writes. This file only collects the identities for `compareLineage`.
  */
-import { asEtcdError, EtcdError, ifEtcdFails, type Member } from "../../adapters/etcd/cluster.js";
-import type { KeyValue } from "../../adapters/etcd/keys/api.js";
-import { prefixRange, type Bytes } from "../../adapters/etcd/keys/bytes.js";
-import { etcdErrorName } from "../../adapters/etcd/keys/error-names.js";
-import type { Backup } from "../../data/backup/backup.js";
-import { liveIdentity } from "../../data/backup/live-lineage.js";
-import { identityInManifest } from "../../data/backup/succession.js";
-import type { KeySet } from "../../data/keys/key-set.js";
-import { evidenceOf, kubeSystemIn, kubeSystemKey, sampledKeys, sampleIn } from "../../data/lineage/collect.js";
-import { compareLineage, type Reason } from "../../data/lineage/compare.js";
-import type { DataIdentity } from "../../data/lineage/identity.js";
-import { applyStep, type KeyHistory, type Value } from "../../data/undo/history.js";
+import { asEtcdError, EtcdError, ifEtcdFails, type Member } from "../../adapters/etcd/cluster.ts";
+import type { KeyValue } from "../../adapters/etcd/keys/api.ts";
+import { prefixRange, type Bytes } from "../../adapters/etcd/keys/bytes.ts";
+import { etcdErrorName } from "../../adapters/etcd/keys/error-names.ts";
+import type { Backup } from "../../data/backup/backup.ts";
+import { liveIdentity } from "../../data/backup/live-lineage.ts";
+import { identityInManifest } from "../../data/backup/succession.ts";
+import type { KeySet } from "../../data/keys/key-set.ts";
+import { evidenceOf, kubeSystemIn, kubeSystemKey, sampledKeys, sampleIn } from "../../data/lineage/collect.ts";
+import { compareLineage, type Reason } from "../../data/lineage/compare.ts";
+import type { DataIdentity } from "../../data/lineage/identity.ts";
+import { applyStep, type KeyHistory, type Value } from "../../data/undo/history.ts";
 
 const requestMs = 10_000;
 

@@ -1,22 +1,22 @@
 /** The changes of one key up to the present: those in the backups and the archive, and then those that etcd still has. */
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { EtcdError, type Member } from "../../adapters/etcd/cluster.js";
-import { inWorkFolder } from "../../base/files/work-folder.js";
-import type { Connection } from "../../cluster-file/connection.js";
-import { archivedHistory, backupsAround, type ArchiveReading } from "../../data/archive/key-history.js";
-import { readCatalogue } from "../../data/backup/catalogue.js";
-import { chooseBackup } from "../../data/backup/choose.js";
-import { asFailure } from "../../data/backup/failure.js";
-import { demandScratchRoom } from "../../data/backup/scratch-room.js";
-import type { HistoryEntry } from "../../data/keys/history-entry.js";
-import { historyAfter, historyOfDatabase } from "../../data/keys/key-history.js";
-import { reasonText } from "../../data/lineage/compare.js";
-import { withSavedHistory } from "../../data/undo/snapshot-history.js";
-import type { ConnectedWorld } from "../../world/world.js";
-import { currentMember } from "../connect/cluster-keys.js";
-import { breakFromBackup } from "./cluster-past.js";
-import { readHistoryOf } from "./save-history.js";
+import { EtcdError, type Member } from "../../adapters/etcd/cluster.ts";
+import { inWorkFolder } from "../../base/files/work-folder.ts";
+import type { Connection } from "../../cluster-file/connection.ts";
+import { archivedHistory, backupsAround, type ArchiveReading } from "../../data/archive/key-history.ts";
+import { readCatalogue } from "../../data/backup/catalogue.ts";
+import { chooseBackup } from "../../data/backup/choose.ts";
+import { asFailure } from "../../data/backup/failure.ts";
+import { demandScratchRoom } from "../../data/backup/scratch-room.ts";
+import type { HistoryEntry } from "../../data/keys/history-entry.ts";
+import { historyAfter, historyOfDatabase } from "../../data/keys/key-history.ts";
+import { reasonText } from "../../data/lineage/compare.ts";
+import { withSavedHistory } from "../../data/undo/snapshot-history.ts";
+import type { ConnectedWorld } from "../../world/world.ts";
+import { currentMember } from "../connect/cluster-keys.ts";
+import { breakFromBackup } from "./cluster-past.ts";
+import { readHistoryOf } from "./save-history.ts";
 
 export interface HistoryRequest extends ArchiveReading {
   readonly key: Uint8Array;

@@ -1,11 +1,11 @@
 /** What it takes to give a running cluster the keys of a backup or an export. Only reads. */
 import { createHash } from "node:crypto";
-import { bytesOf } from "../../adapters/etcd/keys/bytes.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import type { Connection } from "../../cluster-file/connection.js";
-import { lockOf } from "../../data/coordination/coordination.js";
-import type { SkippedKey } from "../../data/coordination/live-writes.js";
-import { keyDifferences, type KeyDifference } from "../../data/keys/differences.js";
+import { bytesOf } from "../../adapters/etcd/keys/bytes.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import type { Connection } from "../../cluster-file/connection.ts";
+import { lockOf } from "../../data/coordination/coordination.ts";
+import type { SkippedKey } from "../../data/coordination/live-writes.ts";
+import { keyDifferences, type KeyDifference } from "../../data/keys/differences.ts";
 import {
   comparedPrefix,
   hasPrefix,
@@ -15,16 +15,16 @@ import {
   selectionOf,
   type KeySelection,
   type SelectedKeys,
-} from "../../data/keys/key-selection.js";
-import type { KeySet } from "../../data/keys/key-set.js";
-import { keyText } from "../../data/keys/key-text.js";
-import type { KeyWrites } from "../../data/keys/key-writes.js";
-import { livingKeys } from "../../data/keys/living-keys.js";
-import type { Upkeep } from "../../engine/plan/upkeep.js";
-import type { ConnectionWorld } from "../../world/world.js";
-import { currentMember } from "../connect/cluster-keys.js";
-import type { KeyChoice } from "./key-choice.js";
-import { skippedAmong } from "./skip-keys.js";
+} from "../../data/keys/key-selection.ts";
+import type { KeySet } from "../../data/keys/key-set.ts";
+import { keyText } from "../../data/keys/key-text.ts";
+import type { KeyWrites } from "../../data/keys/key-writes.ts";
+import { livingKeys } from "../../data/keys/living-keys.ts";
+import type { Upkeep } from "../../engine/plan/upkeep.ts";
+import type { ConnectionWorld } from "../../world/world.ts";
+import { currentMember } from "../connect/cluster-keys.ts";
+import type { KeyChoice } from "./key-choice.ts";
+import { skippedAmong } from "./skip-keys.ts";
 
 export interface KeyComparison {
   readonly writes: KeyWrites;

@@ -1,25 +1,25 @@
 /** Brings a namespace of Kubernetes back with a plan for "keys-written". */
-import type { Clock } from "../../base/time/clock.js";
-import type { Connection } from "../../cluster-file/connection.js";
-import { stateOf, type KeyDifference } from "../../data/keys/differences.js";
-import type { KeySet } from "../../data/keys/key-set.js";
-import { keyText } from "../../data/keys/key-text.js";
-import { commitKeys, type KeyCommit } from "../../data/keys/key-writes.js";
-import { livingKeys } from "../../data/keys/living-keys.js";
-import { rootOf } from "../../data/kubernetes/object-key.js";
+import type { Clock } from "../../base/time/clock.ts";
+import type { Connection } from "../../cluster-file/connection.ts";
+import { stateOf, type KeyDifference } from "../../data/keys/differences.ts";
+import type { KeySet } from "../../data/keys/key-set.ts";
+import { keyText } from "../../data/keys/key-text.ts";
+import { commitKeys, type KeyCommit } from "../../data/keys/key-writes.ts";
+import { livingKeys } from "../../data/keys/living-keys.ts";
+import { rootOf } from "../../data/kubernetes/object-key.ts";
 import {
   planNamespace,
   type NamespaceChoice,
   type NamespacePlan,
-} from "../../data/kubernetes/restore/plan-namespace.js";
-import type { PlannedKey } from "../../data/kubernetes/restore/planned-key.js";
-import { nameOfKey } from "../../data/kubernetes/selection.js";
-import { noUpkeep } from "../../engine/plan/upkeep.js";
-import type { KeyWriter, World } from "../../world/world.js";
-import type { Survey } from "../run/survey/survey.js";
-import { clusterKeys } from "../connect/cluster-keys.js";
-import { summaryOf } from "./compare-keys.js";
-import { shortfallsOfSource } from "./write-keys.js";
+} from "../../data/kubernetes/restore/plan-namespace.ts";
+import type { PlannedKey } from "../../data/kubernetes/restore/planned-key.ts";
+import { nameOfKey } from "../../data/kubernetes/selection.ts";
+import { noUpkeep } from "../../engine/plan/upkeep.ts";
+import type { KeyWriter, World } from "../../world/world.ts";
+import type { Survey } from "../run/survey/survey.ts";
+import { clusterKeys } from "../connect/cluster-keys.ts";
+import { summaryOf } from "./compare-keys.ts";
+import { shortfallsOfSource } from "./write-keys.ts";
 
 export interface NamespaceSurvey<C extends Connection> {
   readonly survey: Survey<C>;

@@ -1,13 +1,13 @@
-import { readCatalogue } from "../../data/backup/catalogue.js";
-import { chooseBackup } from "../../data/backup/choose.js";
-import { withBackupDatabase } from "../../data/keys/backup-database.js";
-import { usageOfDatabase, usageOfKeys } from "../../data/keys/usage/measure.js";
-import type { Usage, UsageChoice } from "../../data/keys/usage/usage.js";
-import type { Context } from "../connect/context.js";
-import { inTransfer, type JobOptions } from "../run/job.js";
-import { readKeys } from "./read-keys.js";
-import { duOfFile } from "./read-file.js";
-import { demandOneSource, type ReadingChoice } from "../connect/snapshot/source-choice.js";
+import { readCatalogue } from "../../data/backup/catalogue.ts";
+import { chooseBackup } from "../../data/backup/choose.ts";
+import { withBackupDatabase } from "../../data/keys/backup-database.ts";
+import { usageOfDatabase, usageOfKeys } from "../../data/keys/usage/measure.ts";
+import type { Usage, UsageChoice } from "../../data/keys/usage/usage.ts";
+import type { Context } from "../connect/context.ts";
+import { inTransfer, type JobOptions } from "../run/job.ts";
+import { readKeys } from "./read-keys.ts";
+import { duOfFile } from "./read-file.ts";
+import { demandOneSource, type ReadingChoice } from "../connect/snapshot/source-choice.ts";
 
 /** By default the running cluster. */
 export interface DuOptions extends UsageChoice, Omit<ReadingChoice, "revision" | "time" | "living">, JobOptions {}

@@ -1,14 +1,14 @@
-import { bytesOf, type Bytes } from "../../adapters/etcd/keys/bytes.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import { archivedHistory } from "../../data/archive/key-history.js";
-import type { HistoryEntry } from "../../data/keys/history-entry.js";
-import { historyOfDatabase } from "../../data/keys/key-history.js";
-import { demandClient } from "../connect/ask-health.js";
-import { historyToPresent } from "./collect-history.js";
-import type { Context } from "../connect/context.js";
-import { withSnapshotFile } from "../connect/snapshot/snapshot-file.js";
-import { demandOneSource, type ReadingChoice } from "../connect/snapshot/source-choice.js";
-import type { JobOptions } from "../run/job.js";
+import { bytesOf, type Bytes } from "../../adapters/etcd/keys/bytes.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { archivedHistory } from "../../data/archive/key-history.ts";
+import type { HistoryEntry } from "../../data/keys/history-entry.ts";
+import { historyOfDatabase } from "../../data/keys/key-history.ts";
+import { demandClient } from "../connect/ask-health.ts";
+import { historyToPresent } from "./collect-history.ts";
+import type { Context } from "../connect/context.ts";
+import { withSnapshotFile } from "../connect/snapshot/snapshot-file.ts";
+import { demandOneSource, type ReadingChoice } from "../connect/snapshot/source-choice.ts";
+import type { JobOptions } from "../run/job.ts";
 
 /**
  * `backup` is the first one to read; by default the oldest that has an archive, or else the latest. With `living`, the

@@ -1,11 +1,11 @@
-import { invariant } from "../../base/errors/errors.js";
-import type { KeySet } from "../../data/keys/key-set.js";
-import type { KeyWrites } from "../../data/keys/key-writes.js";
-import { keyWriterOf, surveyKeys, type KeyChoice } from "./write-keys.js";
-import { maintain } from "../run/maintain.js";
-import type { ChangeOptions } from "../run/options.js";
-import type { ChangeResult } from "../run/result.js";
-import type { Context } from "../connect/context.js";
+import { invariant } from "../../base/errors/errors.ts";
+import type { KeySet } from "../../data/keys/key-set.ts";
+import type { KeyWrites } from "../../data/keys/key-writes.ts";
+import { keyWriterOf, surveyKeys, type KeyChoice } from "./write-keys.ts";
+import { maintain } from "../run/maintain.ts";
+import type { ChangeOptions } from "../run/options.ts";
+import type { ChangeResult } from "../run/result.ts";
+import type { Context } from "../connect/context.ts";
 
 export interface WriteKeysOptions extends ChangeOptions, KeyChoice {
   /** From `readKeys` of any cluster, or from `withExportedKeys`. */

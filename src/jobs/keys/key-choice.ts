@@ -1,6 +1,6 @@
 /** Which keys are written into a running cluster, and how. Types only. */
-import type { Bytes } from "../../adapters/etcd/keys/bytes.js";
-import type { SelectionChoice } from "../../data/keys/key-selection.js";
+import type { Bytes } from "../../adapters/etcd/keys/bytes.ts";
+import type { SelectionChoice } from "../../data/keys/key-selection.ts";
 
 export interface KeyChoice extends SelectionChoice {
   /** Write copies, without leases. This replaces `prefix`, or else an export's prefix; it is put before `names`. */

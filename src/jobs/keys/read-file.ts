@@ -1,11 +1,11 @@
 /** The jobs that need nothing but a file. They load no code for clusters and vaults, which takes longer than most do. */
-import type { KeySet } from "../../data/keys/key-set.js";
-import { storedKeys } from "../../data/keys/stored-keys.js";
-import { usageOfDatabase } from "../../data/keys/usage/measure.js";
-import type { Usage, UsageChoice } from "../../data/keys/usage/usage.js";
-import type { Reader } from "../connect/snapshot/reader.js";
-import { withSnapshotFile } from "../connect/snapshot/snapshot-file.js";
-import type { ReadingChoice } from "../connect/snapshot/source-choice.js";
+import type { KeySet } from "../../data/keys/key-set.ts";
+import { storedKeys } from "../../data/keys/stored-keys.ts";
+import { usageOfDatabase } from "../../data/keys/usage/measure.ts";
+import type { Usage, UsageChoice } from "../../data/keys/usage/usage.ts";
+import type { Reader } from "../connect/snapshot/reader.ts";
+import { withSnapshotFile } from "../connect/snapshot/snapshot-file.ts";
+import type { ReadingChoice } from "../connect/snapshot/source-choice.ts";
 
 export const duOfFile = (reader: Reader, path: string, options: ReadingChoice & UsageChoice): Promise<Usage> =>
   withSnapshotFile(reader, path, options, (database) => usageOfDatabase(database, options));

@@ -1,18 +1,18 @@
-import { QuorateError, type ErrorDetails } from "../../base/errors/errors.js";
-import type { Reached } from "../../data/archive/events.js";
-import { findMoment } from "../../data/archive/moment.js";
-import { asFailure } from "../../data/backup/failure.js";
-import { withBackupKeys } from "../../data/archive/replayed.js";
-import type { Member } from "../../adapters/etcd/cluster.js";
-import type { Bytes } from "../../adapters/etcd/keys/bytes.js";
-import type { KeySet } from "../../data/keys/key-set.js";
-import { demandClient } from "../connect/ask-health.js";
-import { breakFromBackup, hasRevision } from "./cluster-past.js";
-import { clusterKeys, currentMember } from "../connect/cluster-keys.js";
-import type { ConnectedWorld } from "../../world/world.js";
-import type { Context } from "../connect/context.js";
-import { readKeysOfFile } from "./read-file.js";
-import { demandOneSource, type ReadingChoice } from "../connect/snapshot/source-choice.js";
+import { QuorateError, type ErrorDetails } from "../../base/errors/errors.ts";
+import type { Reached } from "../../data/archive/events.ts";
+import { findMoment } from "../../data/archive/moment.ts";
+import { asFailure } from "../../data/backup/failure.ts";
+import { withBackupKeys } from "../../data/archive/replayed.ts";
+import type { Member } from "../../adapters/etcd/cluster.ts";
+import type { Bytes } from "../../adapters/etcd/keys/bytes.ts";
+import type { KeySet } from "../../data/keys/key-set.ts";
+import { demandClient } from "../connect/ask-health.ts";
+import { breakFromBackup, hasRevision } from "./cluster-past.ts";
+import { clusterKeys, currentMember } from "../connect/cluster-keys.ts";
+import type { ConnectedWorld } from "../../world/world.ts";
+import type { Context } from "../connect/context.ts";
+import { readKeysOfFile } from "./read-file.ts";
+import { demandOneSource, type ReadingChoice } from "../connect/snapshot/source-choice.ts";
 
 /** By default the latest backup. */
 export interface ReadKeysOptions extends ReadingChoice {

@@ -1,18 +1,18 @@
-import { invariant } from "../../base/errors/errors.js";
-import type { NamespaceChoice } from "../../data/kubernetes/restore/plan-namespace.js";
-import type { RestoredObject } from "../../data/kubernetes/restore/restored-object.js";
-import { rootOf } from "../../data/kubernetes/object-key.js";
-import { demandNamespace } from "../../data/kubernetes/selection.js";
-import { namespaceSubject } from "../../data/undo/namespace-deletions.js";
-import { surveyNamespace } from "./compare-namespace.js";
-import type { KeyWriter } from "../../world/world.js";
-import { maintain } from "../run/maintain.js";
-import type { ChangeOptions } from "../run/options.js";
-import type { Context } from "../connect/context.js";
-import type { ReadingChoice } from "../connect/snapshot/source-choice.js";
-import type { RestoreKeysResult } from "./restore.js";
-import { readKeysToRestore } from "./restore-source.js";
-import type { DeletionChoice } from "./before-deletion.js";
+import { invariant } from "../../base/errors/errors.ts";
+import type { NamespaceChoice } from "../../data/kubernetes/restore/plan-namespace.ts";
+import type { RestoredObject } from "../../data/kubernetes/restore/restored-object.ts";
+import { rootOf } from "../../data/kubernetes/object-key.ts";
+import { demandNamespace } from "../../data/kubernetes/selection.ts";
+import { namespaceSubject } from "../../data/undo/namespace-deletions.ts";
+import { surveyNamespace } from "./compare-namespace.ts";
+import type { KeyWriter } from "../../world/world.ts";
+import { maintain } from "../run/maintain.ts";
+import type { ChangeOptions } from "../run/options.ts";
+import type { Context } from "../connect/context.ts";
+import type { ReadingChoice } from "../connect/snapshot/source-choice.ts";
+import type { RestoreKeysResult } from "./restore.ts";
+import { readKeysToRestore } from "./restore-source.ts";
+import type { DeletionChoice } from "./before-deletion.ts";
 
 /** By default from the latest proven backup, and without any backup as with `beforeDeletion`. */
 export interface RestoreNamespaceOptions

@@ -1,19 +1,19 @@
-import { refusalIn } from "../../adapters/etcd/keys/error-names.js";
-import { byHand, etcdctl, otherwise, withBlank } from "../../base/errors/advice.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import type { KeySet } from "../../data/keys/key-set.js";
-import { commandOn } from "../../data/keys/origin-command.js";
-import { readableKey } from "../../data/keys/key-selection.js";
-import { nameOfKey } from "../../data/kubernetes/selection.js";
-import { defaultRoot } from "../../data/kubernetes/object-key.js";
-import type { Deletion } from "../../data/undo/deletion-report.js";
-import { checkedSelection } from "./compare-keys.js";
-import type { ChangeResult } from "../run/result.js";
-import type { Context } from "../connect/context.js";
-import type { ReadKeysOptions } from "./read-keys.js";
-import { readKeysToRestore } from "./restore-source.js";
-import type { DeletionChoice } from "./before-deletion.js";
-import { writeKeys, type WriteKeysOptions } from "./import.js";
+import { refusalIn } from "../../adapters/etcd/keys/error-names.ts";
+import { byHand, etcdctl, otherwise, withBlank } from "../../base/errors/advice.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import type { KeySet } from "../../data/keys/key-set.ts";
+import { commandOn } from "../../data/keys/origin-command.ts";
+import { readableKey } from "../../data/keys/key-selection.ts";
+import { nameOfKey } from "../../data/kubernetes/selection.ts";
+import { defaultRoot } from "../../data/kubernetes/object-key.ts";
+import type { Deletion } from "../../data/undo/deletion-report.ts";
+import { checkedSelection } from "./compare-keys.ts";
+import type { ChangeResult } from "../run/result.ts";
+import type { Context } from "../connect/context.ts";
+import type { ReadKeysOptions } from "./read-keys.ts";
+import { readKeysToRestore } from "./restore-source.ts";
+import type { DeletionChoice } from "./before-deletion.ts";
+import { writeKeys, type WriteKeysOptions } from "./import.ts";
 
 /** By default from the latest proven backup, and without any backup as with `beforeDeletion`. */
 export interface RestoreKeysOptions extends Omit<WriteKeysOptions, "keys">, ReadKeysOptions, DeletionChoice {

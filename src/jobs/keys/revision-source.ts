@@ -1,19 +1,19 @@
 /** A revision for which no source is named is the running cluster's. Backups stand in where they have its history. */
-import type { Member } from "../../adapters/etcd/cluster.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import type { Reached } from "../../data/archive/events.js";
-import { findMoment } from "../../data/archive/moment.js";
-import { readCatalogue } from "../../data/backup/catalogue.js";
-import { asFailure } from "../../data/backup/failure.js";
-import { ownAndOthers } from "../../data/backup/owner.js";
-import type { KeySet } from "../../data/keys/key-set.js";
-import { reasonText, type Reason } from "../../data/lineage/compare.js";
-import { demandClient } from "../connect/ask-health.js";
-import { currentMember } from "../connect/cluster-keys.js";
-import { breakFromBackup, breakFromKeys, hasRevision, mayHaveWritten } from "./cluster-past.js";
-import type { ConnectedWorld } from "../../world/world.js";
-import type { Context } from "../connect/context.js";
-import { namingBackup, readKeysReached, type ReadKeysOptions } from "./read-keys.js";
+import type { Member } from "../../adapters/etcd/cluster.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import type { Reached } from "../../data/archive/events.ts";
+import { findMoment } from "../../data/archive/moment.ts";
+import { readCatalogue } from "../../data/backup/catalogue.ts";
+import { asFailure } from "../../data/backup/failure.ts";
+import { ownAndOthers } from "../../data/backup/owner.ts";
+import type { KeySet } from "../../data/keys/key-set.ts";
+import { reasonText, type Reason } from "../../data/lineage/compare.ts";
+import { demandClient } from "../connect/ask-health.ts";
+import { currentMember } from "../connect/cluster-keys.ts";
+import { breakFromBackup, breakFromKeys, hasRevision, mayHaveWritten } from "./cluster-past.ts";
+import type { ConnectedWorld } from "../../world/world.ts";
+import type { Context } from "../connect/context.ts";
+import { namingBackup, readKeysReached, type ReadKeysOptions } from "./read-keys.ts";
 
 /** @returns undefined when the cluster cannot be asked */
 export async function askCluster<T>(

@@ -2,17 +2,17 @@
  * Saves etcd's history as a snapshot. A watch from the oldest revision would race with the next compaction, and slow
  * the member's clients while it is far behind.
  */
-import { asEtcdError, type Member } from "../../adapters/etcd/cluster.js";
-import { saveHistory, sealHistories, type SavedHistories } from "../../adapters/records/saved-histories.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import { again, byHand, joined, repeating } from "../../base/errors/advice.js";
-import type { Remedy } from "../../base/errors/remedy.js";
-import type { Connection } from "../../cluster-file/connection.js";
-import { stopIfAborted } from "../../data/backup/failure.js";
-import type { Transfer } from "../../data/backup/fetch.js";
-import { watchedSnapshot } from "../../data/backup/watched-snapshot.js";
-import type { ConnectedWorld } from "../../world/world.js";
-import { currentMember } from "../connect/cluster-keys.js";
+import { asEtcdError, type Member } from "../../adapters/etcd/cluster.ts";
+import { saveHistory, sealHistories, type SavedHistories } from "../../adapters/records/saved-histories.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { again, byHand, joined, repeating } from "../../base/errors/advice.ts";
+import type { Remedy } from "../../base/errors/remedy.ts";
+import type { Connection } from "../../cluster-file/connection.ts";
+import { stopIfAborted } from "../../data/backup/failure.ts";
+import type { Transfer } from "../../data/backup/fetch.ts";
+import { watchedSnapshot } from "../../data/backup/watched-snapshot.ts";
+import type { ConnectedWorld } from "../../world/world.ts";
+import { currentMember } from "../connect/cluster-keys.ts";
 
 /** @throws QuorateError E_NO_QUORUM, E_KEYS_READ, E_JOURNAL, E_SNAPSHOT, E_INTERRUPTED */
 export async function saveClusterHistory(

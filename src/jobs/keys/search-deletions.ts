@@ -1,37 +1,37 @@
 /** Gathers the history of some keys from every source that can be reached, and finds the deletions in it. */
-import type { Member } from "../../adapters/etcd/cluster.js";
-import { covers, spanInName } from "../../adapters/records/history-span.js";
-import { forgetHistory } from "../../adapters/records/saved-histories.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import type { Connection } from "../../cluster-file/connection.js";
-import { isAfterBreak, isStale, isUsable, type Backup, type Catalogue } from "../../data/backup/backup.js";
-import { readCatalogue } from "../../data/backup/catalogue.js";
-import { chooseBackup } from "../../data/backup/choose.js";
-import { asFailure } from "../../data/backup/failure.js";
-import type { Transfer } from "../../data/backup/fetch.js";
-import { withRevisionsOf } from "../../data/backup/histories.js";
-import { inOrder } from "../../data/backup/order.js";
-import { ownAndOthers } from "../../data/backup/owner.js";
-import type { OpenDatabase } from "../../data/keys/open-database.js";
-import { storedKeys } from "../../data/keys/stored-keys.js";
-import { reasonText, type Reason } from "../../data/lineage/compare.js";
-import { candidatesIn, type Candidate } from "../../data/undo/candidates.js";
-import type { HistorySource, KeyHistory, Subject } from "../../data/undo/history.js";
-import { readWals, type MemberPlace, type ReadWal } from "../../data/undo/member-wals.js";
-import type { NamespacePlace } from "../../data/undo/namespace-deletions.js";
+import type { Member } from "../../adapters/etcd/cluster.ts";
+import { covers, spanInName } from "../../adapters/records/history-span.ts";
+import { forgetHistory } from "../../adapters/records/saved-histories.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import type { Connection } from "../../cluster-file/connection.ts";
+import { isAfterBreak, isStale, isUsable, type Backup, type Catalogue } from "../../data/backup/backup.ts";
+import { readCatalogue } from "../../data/backup/catalogue.ts";
+import { chooseBackup } from "../../data/backup/choose.ts";
+import { asFailure } from "../../data/backup/failure.ts";
+import type { Transfer } from "../../data/backup/fetch.ts";
+import { withRevisionsOf } from "../../data/backup/histories.ts";
+import { inOrder } from "../../data/backup/order.ts";
+import { ownAndOthers } from "../../data/backup/owner.ts";
+import type { OpenDatabase } from "../../data/keys/open-database.ts";
+import { storedKeys } from "../../data/keys/stored-keys.ts";
+import { reasonText, type Reason } from "../../data/lineage/compare.ts";
+import { candidatesIn, type Candidate } from "../../data/undo/candidates.ts";
+import type { HistorySource, KeyHistory, Subject } from "../../data/undo/history.ts";
+import { readWals, type MemberPlace, type ReadWal } from "../../data/undo/member-wals.ts";
+import type { NamespacePlace } from "../../data/undo/namespace-deletions.ts";
 import {
   backupHistories,
   firstRevisionOf,
   snapshotHistory,
   withSavedHistory,
   type SnapshotHistory,
-} from "../../data/undo/snapshot-history.js";
-import type { HistoryReading } from "../../data/undo/stored-history.js";
-import { asUnread, ValueBudget } from "../../data/undo/value-budget.js";
-import type { ConnectedWorld } from "../../world/world.js";
-import { currentMember } from "../connect/cluster-keys.js";
-import { breakFromBackup, breakFromHistory, breakFromKeys } from "./cluster-past.js";
-import { saveClusterHistory } from "./save-history.js";
+} from "../../data/undo/snapshot-history.ts";
+import type { HistoryReading } from "../../data/undo/stored-history.ts";
+import { asUnread, ValueBudget } from "../../data/undo/value-budget.ts";
+import type { ConnectedWorld } from "../../world/world.ts";
+import { currentMember } from "../connect/cluster-keys.ts";
+import { breakFromBackup, breakFromHistory, breakFromKeys } from "./cluster-past.ts";
+import { saveClusterHistory } from "./save-history.ts";
 
 export interface DeletionSearch extends Transfer {
   readonly subject: Subject;

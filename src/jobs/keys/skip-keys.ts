@@ -1,17 +1,17 @@
 /** Reads what `whySkipped` must know of the source and of the running cluster. */
 import pMap from "p-map";
-import { asEtcdError, type Member } from "../../adapters/etcd/cluster.js";
-import { refusalIn } from "../../adapters/etcd/keys/error-names.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import { asFailure } from "../../data/backup/failure.js";
-import { patroniScopes, roleIn, type JudgedKey } from "../../data/coordination/coordination.js";
-import { holdersLeases, whySkipped, type SkippedKey } from "../../data/coordination/live-writes.js";
-import { readingsOf } from "../../data/coordination/patroni.js";
-import type { KeyDifference } from "../../data/keys/differences.js";
-import { commonPrefix, onlyNamed, type KeySelection } from "../../data/keys/key-selection.js";
-import type { KeySet } from "../../data/keys/key-set.js";
-import { keyText, parseKey } from "../../data/keys/key-text.js";
-import type { KeyChoice } from "./key-choice.js";
+import { asEtcdError, type Member } from "../../adapters/etcd/cluster.ts";
+import { refusalIn } from "../../adapters/etcd/keys/error-names.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { asFailure } from "../../data/backup/failure.ts";
+import { patroniScopes, roleIn, type JudgedKey } from "../../data/coordination/coordination.ts";
+import { holdersLeases, whySkipped, type SkippedKey } from "../../data/coordination/live-writes.ts";
+import { readingsOf } from "../../data/coordination/patroni.ts";
+import type { KeyDifference } from "../../data/keys/differences.ts";
+import { commonPrefix, onlyNamed, type KeySelection } from "../../data/keys/key-selection.ts";
+import type { KeySet } from "../../data/keys/key-set.ts";
+import { keyText, parseKey } from "../../data/keys/key-text.ts";
+import type { KeyChoice } from "./key-choice.ts";
 
 export interface ComparedSets extends KeySelection {
   readonly member: Member;

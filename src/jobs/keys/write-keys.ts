@@ -1,20 +1,20 @@
 /** Put keys of a backup or an export into a running cluster: `surveyKeys`, a plan for "keys-written", `applyKeys`. */
-import { bufferOf } from "../../adapters/etcd/keys/bytes.js";
-import { catalogue } from "../../base/errors/catalogue.js";
-import { count } from "../../base/errors/count.js";
-import type { Connection } from "../../cluster-file/connection.js";
-import type { Spec } from "../../cluster-file/spec.js";
-import type { Report } from "../../engine/apply/apply.js";
-import type { SkippedKey } from "../../data/coordination/live-writes.js";
-import { keyText } from "../../data/keys/key-text.js";
-import type { KeySet } from "../../data/keys/key-set.js";
-import { commitKeys, unwrittenKeys, type KeyGroup, type KeyWrites } from "../../data/keys/key-writes.js";
-import { noUpkeep, type Upkeep } from "../../engine/plan/upkeep.js";
-import type { KeyWriter, World } from "../../world/world.js";
-import { applyPlan, type ApplyPlanOptions } from "../run/apply-plan.js";
-import { compareKeys, type KeyComparison } from "./compare-keys.js";
-import type { KeyChoice } from "./key-choice.js";
-import type { Survey } from "../run/survey/survey.js";
+import { bufferOf } from "../../adapters/etcd/keys/bytes.ts";
+import { catalogue } from "../../base/errors/catalogue.ts";
+import { count } from "../../base/errors/count.ts";
+import type { Connection } from "../../cluster-file/connection.ts";
+import type { Spec } from "../../cluster-file/spec.ts";
+import type { Report } from "../../engine/apply/apply.ts";
+import type { SkippedKey } from "../../data/coordination/live-writes.ts";
+import { keyText } from "../../data/keys/key-text.ts";
+import type { KeySet } from "../../data/keys/key-set.ts";
+import { commitKeys, unwrittenKeys, type KeyGroup, type KeyWrites } from "../../data/keys/key-writes.ts";
+import { noUpkeep, type Upkeep } from "../../engine/plan/upkeep.ts";
+import type { KeyWriter, World } from "../../world/world.ts";
+import { applyPlan, type ApplyPlanOptions } from "../run/apply-plan.ts";
+import { compareKeys, type KeyComparison } from "./compare-keys.ts";
+import type { KeyChoice } from "./key-choice.ts";
+import type { Survey } from "../run/survey/survey.ts";
 
 export type { KeyChoice };
 

@@ -1,11 +1,11 @@
 /** `quorate log`: the journals of past runs. */
-import { readCache } from "../../adapters/records/shared/cache.js";
-import type { AccessEntry } from "../../adapters/records/shared/shared-records.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import { pullRecords } from "../../engine/apply/exchange-records.js";
-import type { Context } from "../connect/context.js";
-import { journalsOfHosts, journalsOfOperator, type Journals } from "../run/journals.js";
-import { warnOfCaChange } from "../run/missed-ca-change.js";
+import { readCache } from "../../adapters/records/shared/cache.ts";
+import type { AccessEntry } from "../../adapters/records/shared/shared-records.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { pullRecords } from "../../engine/apply/exchange-records.ts";
+import type { Context } from "../connect/context.ts";
+import { journalsOfHosts, journalsOfOperator, type Journals } from "../run/journals.ts";
+import { warnOfCaChange } from "../run/missed-ca-change.ts";
 
 export interface JournalsOptions {
   /** Read the hosts' records, which hold the runs of every operator. */

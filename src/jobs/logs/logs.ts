@@ -1,9 +1,9 @@
 import { setTimeout as pause } from "node:timers/promises";
-import { memberNamed, type Spec } from "../../cluster-file/spec.js";
-import { questionFor } from "../../engine/observe/question.js";
-import type { World } from "../../world/world.js";
-import type { Context } from "../connect/context.js";
-import { demandMembers } from "../run/check-options.js";
+import { memberNamed, type Spec } from "../../cluster-file/spec.ts";
+import { questionFor } from "../../engine/observe/question.ts";
+import type { World } from "../../world/world.ts";
+import type { Context } from "../connect/context.ts";
+import { demandMembers } from "../run/check-options.ts";
 
 export interface LogsOptions {
   /** Its name in the cluster file. */

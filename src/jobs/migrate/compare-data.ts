@@ -1,7 +1,7 @@
 /** Whether the members are still the same, and have the same data. */
-import { hashAt, ifEtcdFails, type KvHash, type MemberStatus } from "../../adapters/etcd/cluster.js";
-import { compareHashes, hashDeadline } from "../../engine/observe/hashes.js";
-import { whyOtherMembers, type AskedMember, type SetObservation, type SetSite } from "./observe-set.js";
+import { hashAt, ifEtcdFails, type KvHash, type MemberStatus } from "../../adapters/etcd/cluster.ts";
+import { compareHashes, hashDeadline } from "../../engine/observe/hashes.ts";
+import { whyOtherMembers, type AskedMember, type SetObservation, type SetSite } from "./observe-set.ts";
 
 export type DataVerdict =
   /** `text` says what was compared. */

@@ -1,21 +1,21 @@
 import { resolve } from "node:path";
-import { QuorateError, QuorateErrors } from "../../base/errors/errors.js";
-import { again, byHand, joined } from "../../base/errors/advice.js";
-import { lineOf } from "../../base/versions/versions.js";
-import { containerIn, program } from "../../platforms/bitnami/migration/translate.js";
-import { openUpkeep } from "../../world/open-upkeep.js";
-import type { ConnectedWorld } from "../../world/world.js";
-import { backupRound, watchSigningKey } from "../backup/backup.js";
-import type { Context } from "../connect/context.js";
-import { demandSameName, obtainConsent, type ConsentOptions, type NameOptions } from "../run/consent.js";
-import { inPhase, inTransfer, type JobOptions } from "../run/job.js";
-import { whyUnsound } from "./next-move.js";
-import { observeSet, openSet, type SetObservation, type SetSite } from "./observe-set.js";
-import { planMigration } from "./plan-migration.js";
-import { targetOf, type MigrationRecord } from "./record.js";
-import type { MigrateResult, MigrationPlan, MigrationStep } from "./report.js";
-import { runMigration } from "./run-migration.js";
-import { planManifests, writeManifests } from "./write-manifests.js";
+import { QuorateError, QuorateErrors } from "../../base/errors/errors.ts";
+import { again, byHand, joined } from "../../base/errors/advice.ts";
+import { lineOf } from "../../base/versions/versions.ts";
+import { containerIn, program } from "../../platforms/bitnami/migration/translate.ts";
+import { openUpkeep } from "../../world/open-upkeep.ts";
+import type { ConnectedWorld } from "../../world/world.ts";
+import { backupRound, watchSigningKey } from "../backup/backup.ts";
+import type { Context } from "../connect/context.ts";
+import { demandSameName, obtainConsent, type ConsentOptions, type NameOptions } from "../run/consent.ts";
+import { inPhase, inTransfer, type JobOptions } from "../run/job.ts";
+import { whyUnsound } from "./next-move.ts";
+import { observeSet, openSet, type SetObservation, type SetSite } from "./observe-set.ts";
+import { planMigration } from "./plan-migration.ts";
+import { targetOf, type MigrationRecord } from "./record.ts";
+import type { MigrateResult, MigrationPlan, MigrationStep } from "./report.ts";
+import { runMigration } from "./run-migration.ts";
+import { planManifests, writeManifests } from "./write-manifests.ts";
 
 export interface MigrateOptions extends JobOptions, ConsentOptions, NameOptions {
   /** etcd's official image, with the whole version in its tag. Needed unless there is `undo`. */

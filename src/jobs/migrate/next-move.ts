@@ -3,9 +3,9 @@
  * that was killed anywhere goes on like any other. Pure.
  */
 import { isDeepStrictEqual } from "node:util";
-import type { SetPod } from "../../adapters/host/host.js";
-import type { Definition } from "../../platforms/bitnami/migration/manifests.js";
-import { targetOf, type MigrationRecord } from "./record.js";
+import type { SetPod } from "../../adapters/host/host.ts";
+import type { Definition } from "../../platforms/bitnami/migration/manifests.ts";
+import { targetOf, type MigrationRecord } from "./record.ts";
 
 export interface SeenMember extends SetPod {
   /** It has committed a proposal, as a voter without an alarm. */

@@ -1,13 +1,13 @@
 /** One observation of a StatefulSet and its members. */
-import { ifEtcdFails, type MemberStatus } from "../../adapters/etcd/cluster.js";
-import type { SetEditor } from "../../adapters/host/host.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import type { Connection } from "../../cluster-file/connection.js";
-import { healthDeadline, proveHealth } from "../../engine/observe/health.js";
-import type { SetManifest } from "../../platforms/bitnami/migration/manifests.js";
-import type { ConnectionWorld } from "../../world/world.js";
-import type { SeenMember, SeenSet } from "./next-move.js";
-import { recordIn } from "./record.js";
+import { ifEtcdFails, type MemberStatus } from "../../adapters/etcd/cluster.ts";
+import type { SetEditor } from "../../adapters/host/host.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import type { Connection } from "../../cluster-file/connection.ts";
+import { healthDeadline, proveHealth } from "../../engine/observe/health.ts";
+import type { SetManifest } from "../../platforms/bitnami/migration/manifests.ts";
+import type { ConnectionWorld } from "../../world/world.ts";
+import type { SeenMember, SeenSet } from "./next-move.ts";
+import { recordIn } from "./record.ts";
 
 export interface SetSite {
   /** Its members have the names of their pods. */

@@ -1,19 +1,19 @@
 /** What a migration, its continuation or its undo would do, and what refuses it. Changes nothing. */
 import { isDeepStrictEqual } from "node:util";
-import { QuorateError } from "../../base/errors/errors.js";
-import { hazardsOf } from "../../base/versions/hazards.js";
-import { versionOfImage } from "../../base/versions/image.js";
-import { compareVersions, lineOf, oldestFirst } from "../../base/versions/versions.js";
-import { configurationFlags } from "../../engine/observe/configuration-file.js";
-import type { Remarks, Template } from "../../platforms/bitnami/migration/manifests.js";
-import { controllerObstacles, cronJobNotes, helmNotes } from "../../platforms/bitnami/migration/owners.js";
-import { configurationPath, containerIn, isBitnamis, translate } from "../../platforms/bitnami/migration/translate.js";
-import type { Translation } from "../../platforms/bitnami/migration/translate.js";
-import { isRemovingHook, removalNote } from "../../platforms/bitnami/stop-hook.js";
-import { whyUnsound } from "./next-move.js";
-import { whyOtherMembers, type SetObservation, type SetSite } from "./observe-set.js";
-import { targetOf, type Direction, type MigrationRecord } from "./record.js";
-import type { MigrationPlan } from "./report.js";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { hazardsOf } from "../../base/versions/hazards.ts";
+import { versionOfImage } from "../../base/versions/image.ts";
+import { compareVersions, lineOf, oldestFirst } from "../../base/versions/versions.ts";
+import { configurationFlags } from "../../engine/observe/configuration-file.ts";
+import type { Remarks, Template } from "../../platforms/bitnami/migration/manifests.ts";
+import { controllerObstacles, cronJobNotes, helmNotes } from "../../platforms/bitnami/migration/owners.ts";
+import { configurationPath, containerIn, isBitnamis, translate } from "../../platforms/bitnami/migration/translate.ts";
+import type { Translation } from "../../platforms/bitnami/migration/translate.ts";
+import { isRemovingHook, removalNote } from "../../platforms/bitnami/stop-hook.ts";
+import { whyUnsound } from "./next-move.ts";
+import { whyOtherMembers, type SetObservation, type SetSite } from "./observe-set.ts";
+import { targetOf, type Direction, type MigrationRecord } from "./record.ts";
+import type { MigrationPlan } from "./report.ts";
 
 export interface PlannedMigration {
   readonly plan: MigrationPlan;

@@ -1,8 +1,8 @@
 /** What a migration keeps in Kubernetes, so that any machine can continue or undo it. It may have passwords. Pure. */
-import { QuorateError } from "../../base/errors/errors.js";
-import { parseRecord, recordText } from "../../base/files/record-format.js";
-import type { Definition, SetManifest, Template } from "../../platforms/bitnami/migration/manifests.js";
-import { kubectlIn } from "../../platforms/bitnami/migration/owners.js";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { parseRecord, recordText } from "../../base/files/record-format.ts";
+import type { Definition, SetManifest, Template } from "../../platforms/bitnami/migration/manifests.ts";
+import { kubectlIn } from "../../platforms/bitnami/migration/owners.ts";
 
 export type Direction = "forward" | "back";
 

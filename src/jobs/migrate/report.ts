@@ -1,6 +1,6 @@
 /** What a migration tells its caller. Types only. */
-import type { Obstacle } from "../../platforms/bitnami/migration/manifests.js";
-import type { Direction } from "./record.js";
+import type { Obstacle } from "../../platforms/bitnami/migration/manifests.ts";
+import type { Direction } from "./record.ts";
 
 /** It has no secret. */
 export interface MigrationPlan {

@@ -1,18 +1,18 @@
 /** Observes, makes the next move, and repeats. */
 import { randomUUID } from "node:crypto";
-import { ifEtcdFails } from "../../adapters/etcd/cluster.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import { again, byHand, joined, quorate } from "../../base/errors/advice.js";
-import { adviceFor } from "../../platforms/of-cluster.js";
-import { LeaseLock } from "../../engine/apply/lease-lock.js";
-import { holderOf } from "../../engine/apply/lock.js";
-import { healthDeadline } from "../../engine/observe/health.js";
-import type { UpkeepWorld } from "../../world/upkeep-world.js";
-import { compareData, readEarlier, type Earlier } from "./compare-data.js";
-import { nextMove, type Move } from "./next-move.js";
-import { observeSet, type SetObservation, type SetSite } from "./observe-set.js";
-import { textOf, type MigrationRecord } from "./record.js";
-import type { MigrationStep } from "./report.js";
+import { ifEtcdFails } from "../../adapters/etcd/cluster.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { again, byHand, joined, quorate } from "../../base/errors/advice.ts";
+import { adviceFor } from "../../platforms/of-cluster.ts";
+import { LeaseLock } from "../../engine/apply/lease-lock.ts";
+import { holderOf } from "../../engine/apply/lock.ts";
+import { healthDeadline } from "../../engine/observe/health.ts";
+import type { UpkeepWorld } from "../../world/upkeep-world.ts";
+import { compareData, readEarlier, type Earlier } from "./compare-data.ts";
+import { nextMove, type Move } from "./next-move.ts";
+import { observeSet, type SetObservation, type SetSite } from "./observe-set.ts";
+import { textOf, type MigrationRecord } from "./record.ts";
+import type { MigrationStep } from "./report.ts";
 
 export interface MigrationRun {
   readonly goal: MigrationRecord;

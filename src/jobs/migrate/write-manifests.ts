@@ -2,15 +2,15 @@
 import { mkdir } from "node:fs/promises";
 import { join } from "node:path";
 import { stringify } from "yaml";
-import { QuorateError } from "../../base/errors/errors.js";
-import { replaceFile } from "../../base/files/durable-file.js";
-import { manifestsOf } from "../../platforms/bitnami/migration/for-git.js";
-import { helmNotes, kubectlIn } from "../../platforms/bitnami/migration/owners.js";
-import { containerIn } from "../../platforms/bitnami/migration/translate.js";
-import { removalNote } from "../../platforms/bitnami/stop-hook.js";
-import type { SetObservation, SetSite } from "./observe-set.js";
-import { hasRemovingHook, planOf, translateSet } from "./plan-migration.js";
-import type { MigrationPlan } from "./report.js";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { replaceFile } from "../../base/files/durable-file.ts";
+import { manifestsOf } from "../../platforms/bitnami/migration/for-git.ts";
+import { helmNotes, kubectlIn } from "../../platforms/bitnami/migration/owners.ts";
+import { containerIn } from "../../platforms/bitnami/migration/translate.ts";
+import { removalNote } from "../../platforms/bitnami/stop-hook.ts";
+import type { SetObservation, SetSite } from "./observe-set.ts";
+import { hasRemovingHook, planOf, translateSet } from "./plan-migration.ts";
+import type { MigrationPlan } from "./report.ts";
 
 export interface PlannedManifests {
   readonly plan: MigrationPlan;

@@ -1,19 +1,19 @@
 /** Finds out whether authentication was enabled after a survivor's last entry, and who the users are then. */
-import { ifQuorateError } from "../../base/errors/errors.js";
-import { inWorkFolder } from "../../base/files/work-folder.js";
-import type { AuthSpec, UserSpec } from "../../cluster-file/auth-spec.js";
-import { everyone, type Spec } from "../../cluster-file/spec.js";
-import { amendedUsers, type Amended } from "../../data/salvage/amended-users.js";
-import type { LaterAuth } from "../../data/salvage/order.js";
-import { rootsIn, type AuthData } from "../../data/salvage/stored-users.js";
-import { isOfOtherHistory, type Copy } from "../../engine/copies/copy.js";
-import { commonNameIn } from "../../engine/observe/auth.js";
-import { highest } from "../../engine/observe/observation.js";
-import type { CopyData } from "../../engine/steps/copy-data.js";
-import type { World } from "../../world/world.js";
-import { hashesOf } from "../restore/hash-passwords.js";
-import { sightingOnDisk, type Sighting } from "../restore/present-auth.js";
-import type { Survey } from "../run/survey/survey.js";
+import { ifQuorateError } from "../../base/errors/errors.ts";
+import { inWorkFolder } from "../../base/files/work-folder.ts";
+import type { AuthSpec, UserSpec } from "../../cluster-file/auth-spec.ts";
+import { everyone, type Spec } from "../../cluster-file/spec.ts";
+import { amendedUsers, type Amended } from "../../data/salvage/amended-users.ts";
+import type { LaterAuth } from "../../data/salvage/order.ts";
+import { rootsIn, type AuthData } from "../../data/salvage/stored-users.ts";
+import { isOfOtherHistory, type Copy } from "../../engine/copies/copy.ts";
+import { commonNameIn } from "../../engine/observe/auth.ts";
+import { highest } from "../../engine/observe/observation.ts";
+import type { CopyData } from "../../engine/steps/copy-data.ts";
+import type { World } from "../../world/world.ts";
+import { hashesOf } from "../restore/hash-passwords.ts";
+import { sightingOnDisk, type Sighting } from "../restore/present-auth.ts";
+import type { Survey } from "../run/survey/survey.ts";
 
 type State = Pick<Sighting, "isEnabled" | "witness" | "index" | "read">;
 

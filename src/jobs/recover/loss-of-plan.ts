@@ -1,12 +1,12 @@
 /** Finds out what is only in the data that a plan sets aside, while the other members serve. Changes nothing. */
-import { QuorateError } from "../../base/errors/errors.js";
-import { judgeCopies } from "../../engine/copies/judge-copies.js";
-import type { SetAside } from "../../engine/copies/set-aside.js";
-import { refused, type Plan } from "../../engine/plan/plan.js";
-import { surveySurvivors } from "../../engine/recovery/survey-survivors.js";
-import type { World } from "../../world/world.js";
-import type { Planned } from "../run/compare-before-adding.js";
-import { situationOf } from "./situation-of.js";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { judgeCopies } from "../../engine/copies/judge-copies.ts";
+import type { SetAside } from "../../engine/copies/set-aside.ts";
+import { refused, type Plan } from "../../engine/plan/plan.ts";
+import { surveySurvivors } from "../../engine/recovery/survey-survivors.ts";
+import type { World } from "../../world/world.ts";
+import type { Planned } from "../run/compare-before-adding.ts";
+import { situationOf } from "./situation-of.ts";
 
 /** @returns nothing when the plan replaces no data @throws QuorateError E_HOST_* */
 export async function lossOfPlan({ surveyed, plan }: Planned, world: World): Promise<SetAside[]> {

@@ -1,9 +1,9 @@
 /** The options and the result of `recover`. */
-import type { Diagnosis } from "../../engine/recovery/diagnosis.js";
-import type { RecoveryOptions } from "../../engine/recovery/situation.js";
-import type { NameOptions } from "../run/consent.js";
-import type { ChangeOptions, TrialOptions } from "../run/options.js";
-import type { ChangeResult } from "../run/result.js";
+import type { Diagnosis } from "../../engine/recovery/diagnosis.ts";
+import type { RecoveryOptions } from "../../engine/recovery/situation.ts";
+import type { NameOptions } from "../run/consent.ts";
+import type { ChangeOptions, TrialOptions } from "../run/options.ts";
+import type { ChangeResult } from "../run/result.ts";
 
 /** `name` is needed only where writes may be lost, or a voter is removed. */
 export interface RecoverOptions extends ChangeOptions, NameOptions, RecoveryOptions, TrialOptions {}

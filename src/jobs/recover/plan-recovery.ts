@@ -1,31 +1,31 @@
 /** Diagnose a cluster, and plan the change that its case needs. */
-import { ifQuorateError } from "../../base/errors/errors.js";
-import { adviceOf, withAdvice } from "../../base/errors/advised.js";
-import { memberNamed, type Spec } from "../../cluster-file/spec.js";
-import type { NewData } from "../../data/salvage/order.js";
-import { gatherEvidence } from "../../engine/diagnosis/evidence/gather.js";
-import { explainCauses } from "../../engine/diagnosis/explain.js";
-import { reachableHost } from "../../engine/observe/observation.js";
-import { isFenced } from "../../engine/observe/recovery-record.js";
-import { restoreFolders } from "../../engine/observe/restore-folders.js";
-import type { Cause } from "../../engine/observe/verdict.js";
-import { votersNeededToAdd } from "../../engine/plan/hazards/reconfig.js";
-import { withDenials } from "../../engine/plan/hazards/recovery.js";
-import { refused, type Plan } from "../../engine/plan/plan.js";
-import { diagnose } from "../../engine/recovery/diagnose.js";
-import type { Diagnosed, Diagnosis, Objection } from "../../engine/recovery/diagnosis.js";
-import { versionOf, type RecoveryOptions, type Situation } from "../../engine/recovery/situation.js";
-import { workplaceOf } from "../../engine/recovery/workplace.js";
-import { survivorsData, withUserChanges, type CopyData } from "../../engine/steps/copy-data.js";
-import type { World } from "../../world/world.js";
-import { planComparing } from "../run/compare-before-adding.js";
-import { untilSettled, type Patience } from "../run/settled-plan.js";
-import { withNamesResolved } from "../run/survey/resolve-names.js";
-import { surveyDatabase } from "../run/survey/survey-database.js";
-import { survey, type PlanOptions, type Survey } from "../run/survey/survey.js";
-import { laterAuth } from "./later-auth.js";
-import { situationOf } from "./situation-of.js";
-import { supposeLoss } from "./suppose-loss.js";
+import { ifQuorateError } from "../../base/errors/errors.ts";
+import { adviceOf, withAdvice } from "../../base/errors/advised.ts";
+import { memberNamed, type Spec } from "../../cluster-file/spec.ts";
+import type { NewData } from "../../data/salvage/order.ts";
+import { gatherEvidence } from "../../engine/diagnosis/evidence/gather.ts";
+import { explainCauses } from "../../engine/diagnosis/explain.ts";
+import { reachableHost } from "../../engine/observe/observation.ts";
+import { isFenced } from "../../engine/observe/recovery-record.ts";
+import { restoreFolders } from "../../engine/observe/restore-folders.ts";
+import type { Cause } from "../../engine/observe/verdict.ts";
+import { votersNeededToAdd } from "../../engine/plan/hazards/reconfig.ts";
+import { withDenials } from "../../engine/plan/hazards/recovery.ts";
+import { refused, type Plan } from "../../engine/plan/plan.ts";
+import { diagnose } from "../../engine/recovery/diagnose.ts";
+import type { Diagnosed, Diagnosis, Objection } from "../../engine/recovery/diagnosis.ts";
+import { versionOf, type RecoveryOptions, type Situation } from "../../engine/recovery/situation.ts";
+import { workplaceOf } from "../../engine/recovery/workplace.ts";
+import { survivorsData, withUserChanges, type CopyData } from "../../engine/steps/copy-data.ts";
+import type { World } from "../../world/world.ts";
+import { planComparing } from "../run/compare-before-adding.ts";
+import { untilSettled, type Patience } from "../run/settled-plan.ts";
+import { withNamesResolved } from "../run/survey/resolve-names.ts";
+import { surveyDatabase } from "../run/survey/survey-database.ts";
+import { survey, type PlanOptions, type Survey } from "../run/survey/survey.ts";
+import { laterAuth } from "./later-auth.ts";
+import { situationOf } from "./situation-of.ts";
+import { supposeLoss } from "./suppose-loss.ts";
 
 export interface PlannedRecovery extends Diagnosed {
   readonly surveyed: Survey;
@@ -146,7 +146,7 @@ const lacksCause = (objection: Objection): boolean =>
 async function explainRefusal(diagnosed: Diagnosed, spec: Spec, world: World): Promise<Diagnosed> {
   const { objections = [] } = diagnosed.diagnosis;
   if (!objections.some(lacksCause)) return diagnosed;
-  const { findConnectionCauses } = await import("../../engine/diagnosis/verdict/causes.js");
+  const { findConnectionCauses } = await import("../../engine/diagnosis/verdict/causes.ts");
   const causes = findConnectionCauses(await gatherEvidence(spec, world));
   const first = spec.members[0]?.name ?? "";
   const explained = objections.map((one) => (lacksCause(one) ? withCauses(one, causes, first) : one));

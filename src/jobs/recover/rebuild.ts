@@ -1,20 +1,20 @@
-import { losesWrites } from "../../engine/copies/judge-copies.js";
-import type { HashComparison } from "../../engine/observe/hashes.js";
-import { mayBeInSetAside } from "../../engine/recovery/loss-phrase.js";
-import type { HostSite } from "../../world/upkeep-world.js";
-import type { Context } from "../connect/context.js";
-import { carryOut, prepare } from "../run/change.js";
-import { demandSameName, type NameOptions } from "../run/consent.js";
-import { inSurvey } from "../run/job.js";
-import type { ChangeOptions, TrialOptions } from "../run/options.js";
-import { planAgain } from "../run/plan-again.js";
-import type { Prepared } from "../run/prepared.js";
-import type { ChangeResult } from "../run/result.js";
-import { settledPlan } from "../run/settled-plan.js";
-import { surveyDatabase } from "../run/survey/survey-database.js";
-import type { PlanOptions } from "../run/survey/survey.js";
-import { lossOfPlan } from "./loss-of-plan.js";
-import { withAppliedFile } from "../run/applied/applied-context.js";
+import { losesWrites } from "../../engine/copies/judge-copies.ts";
+import type { HashComparison } from "../../engine/observe/hashes.ts";
+import { mayBeInSetAside } from "../../engine/recovery/loss-phrase.ts";
+import type { HostSite } from "../../world/upkeep-world.ts";
+import type { Context } from "../connect/context.ts";
+import { carryOut, prepare } from "../run/change.ts";
+import { demandSameName, type NameOptions } from "../run/consent.ts";
+import { inSurvey } from "../run/job.ts";
+import type { ChangeOptions, TrialOptions } from "../run/options.ts";
+import { planAgain } from "../run/plan-again.ts";
+import type { Prepared } from "../run/prepared.ts";
+import type { ChangeResult } from "../run/result.ts";
+import { settledPlan } from "../run/settled-plan.ts";
+import { surveyDatabase } from "../run/survey/survey-database.ts";
+import type { PlanOptions } from "../run/survey/survey.ts";
+import { lossOfPlan } from "./loss-of-plan.ts";
+import { withAppliedFile } from "../run/applied/applied-context.ts";
 
 /** `name` is needed only where writes may be lost. */
 export interface RebuildOptions extends ChangeOptions, NameOptions, TrialOptions {

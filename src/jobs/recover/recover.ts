@@ -1,16 +1,16 @@
 /** `quorate recover`: finds out what is broken, and repairs one case after the other. */
-import type { Context } from "../connect/context.js";
-import { carryOut } from "../run/change.js";
-import { demandMembers } from "../run/check-options.js";
-import { demandSameName } from "../run/consent.js";
-import { inWorldOfRepair, needsFence } from "../run/fence.js";
-import { planAgain } from "../run/plan-again.js";
-import { hasEnded } from "../run/result.js";
-import type { RecoverOptions, RecoverResult } from "./options.js";
-import type { PlannedRecovery } from "./plan-recovery.js";
-import { concludeCase, demandNewCase, prepareCase, withDiagnosedCase, type EndedCase } from "./recovery-case.js";
-import { afterRemoval, isRemovalDue, removeGone, resultOfRemoval } from "./remove-gone.js";
-import { withAppliedFile } from "../run/applied/applied-context.js";
+import type { Context } from "../connect/context.ts";
+import { carryOut } from "../run/change.ts";
+import { demandMembers } from "../run/check-options.ts";
+import { demandSameName } from "../run/consent.ts";
+import { inWorldOfRepair, needsFence } from "../run/fence.ts";
+import { planAgain } from "../run/plan-again.ts";
+import { hasEnded } from "../run/result.ts";
+import type { RecoverOptions, RecoverResult } from "./options.ts";
+import type { PlannedRecovery } from "./plan-recovery.ts";
+import { concludeCase, demandNewCase, prepareCase, withDiagnosedCase, type EndedCase } from "./recovery-case.ts";
+import { afterRemoval, isRemovalDue, removeGone, resultOfRemoval } from "./remove-gone.ts";
+import { withAppliedFile } from "../run/applied/applied-context.ts";
 
 /** Is asked after a repair whether the job ends with that, and leaves this next case unreported. */
 export type EndsBefore = (next: PlannedRecovery) => boolean;

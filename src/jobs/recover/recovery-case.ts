@@ -1,22 +1,22 @@
 /** The phases of one case of `recover`. */
-import { byHand, quorate, withBlank, withFile, withoutFile } from "../../base/errors/advice.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import { memberNamed } from "../../cluster-file/spec.js";
-import { KeptCopies } from "../../data/salvage/kept-copies.js";
-import { KeptSegments } from "../../data/salvage/kept-segments.js";
-import { quotaOf } from "../../engine/observe/database.js";
-import { isEmpty } from "../../engine/plan/plan.js";
-import { keptOnDisk } from "../../engine/plan/rules/move-foreign-data.js";
-import { mayLoseWrites, type Diagnosis } from "../../engine/recovery/diagnosis.js";
-import { lossOfRecovery } from "../../engine/recovery/loss-phrase.js";
-import type { HostSite } from "../../world/upkeep-world.js";
-import type { Context } from "../connect/context.js";
-import { prepare } from "../run/change.js";
-import { inSurvey } from "../run/job.js";
-import type { Prepared } from "../run/prepared.js";
-import { hasEnded, type ChangeResult } from "../run/result.js";
-import type { RecoverOptions, RecoverResult } from "./options.js";
-import { planRecovery, type PlannedRecovery } from "./plan-recovery.js";
+import { byHand, quorate, withBlank, withFile, withoutFile } from "../../base/errors/advice.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { memberNamed } from "../../cluster-file/spec.ts";
+import { KeptCopies } from "../../data/salvage/kept-copies.ts";
+import { KeptSegments } from "../../data/salvage/kept-segments.ts";
+import { quotaOf } from "../../engine/observe/database.ts";
+import { isEmpty } from "../../engine/plan/plan.ts";
+import { keptOnDisk } from "../../engine/plan/rules/move-foreign-data.ts";
+import { mayLoseWrites, type Diagnosis } from "../../engine/recovery/diagnosis.ts";
+import { lossOfRecovery } from "../../engine/recovery/loss-phrase.ts";
+import type { HostSite } from "../../world/upkeep-world.ts";
+import type { Context } from "../connect/context.ts";
+import { prepare } from "../run/change.ts";
+import { inSurvey } from "../run/job.ts";
+import type { Prepared } from "../run/prepared.ts";
+import { hasEnded, type ChangeResult } from "../run/result.ts";
+import type { RecoverOptions, RecoverResult } from "./options.ts";
+import { planRecovery, type PlannedRecovery } from "./plan-recovery.ts";
 
 /**
  * Surveys the members and their files, and plans the repair of the first trouble. It changes and reports nothing.

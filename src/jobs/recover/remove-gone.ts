@@ -1,23 +1,23 @@
 /** Removes members that will not return from a cluster that has a quorum. It needs only etcd's API. */
-import { byHand, quorate } from "../../base/errors/advice.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import { hasClusterFile, type MemberEndpoint } from "../../cluster-file/connection.js";
-import { clusterTargetOf } from "../../cluster-file/target.js";
-import { removalLabel } from "../../engine/plan/goals/removed.js";
-import { matchGone } from "../../engine/plan/gone-members.js";
-import { matchProblems } from "../../engine/plan/hazards/gone.js";
-import type { Plan } from "../../engine/plan/plan.js";
-import type { RemoveMember } from "../../engine/steps/remove-member.js";
-import { withAdviceFor } from "../../platforms/of-cluster.js";
-import { lastSaved, openUpkeep } from "../../world/open-upkeep.js";
-import type { Context } from "../connect/context.js";
-import { demandSameName, type NameOptions } from "../run/consent.js";
-import { changeOnEndpoints, type Maintenance } from "../run/maintain.js";
-import type { ChangeOptions } from "../run/options.js";
-import { hasEnded, type ChangeResult } from "../run/result.js";
-import { withoutMembersAt } from "../run/without-members.js";
-import type { RecoverResult } from "./options.js";
-import { findQuorum, foundAddresses, surveyGone, type GoneRequest } from "./survey-gone.js";
+import { byHand, quorate } from "../../base/errors/advice.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { hasClusterFile, type MemberEndpoint } from "../../cluster-file/connection.ts";
+import { clusterTargetOf } from "../../cluster-file/target.ts";
+import { removalLabel } from "../../engine/plan/goals/removed.ts";
+import { matchGone } from "../../engine/plan/gone-members.ts";
+import { matchProblems } from "../../engine/plan/hazards/gone.ts";
+import type { Plan } from "../../engine/plan/plan.ts";
+import type { RemoveMember } from "../../engine/steps/remove-member.ts";
+import { withAdviceFor } from "../../platforms/of-cluster.ts";
+import { lastSaved, openUpkeep } from "../../world/open-upkeep.ts";
+import type { Context } from "../connect/context.ts";
+import { demandSameName, type NameOptions } from "../run/consent.ts";
+import { changeOnEndpoints, type Maintenance } from "../run/maintain.ts";
+import type { ChangeOptions } from "../run/options.ts";
+import { hasEnded, type ChangeResult } from "../run/result.ts";
+import { withoutMembersAt } from "../run/without-members.ts";
+import type { RecoverResult } from "./options.ts";
+import { findQuorum, foundAddresses, surveyGone, type GoneRequest } from "./survey-gone.ts";
 
 /** `name` is needed to remove a voter. */
 export interface RemoveGoneOptions extends ChangeOptions, NameOptions {

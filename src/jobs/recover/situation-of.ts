@@ -1,8 +1,8 @@
-import { factsOf } from "../../engine/observe/facts-of.js";
-import { servingIn } from "../../engine/observe/observation.js";
-import { revisionAfter } from "../../engine/plan/revision-bump.js";
-import type { RecoveryOptions, Situation } from "../../engine/recovery/situation.js";
-import type { Survey } from "../run/survey/survey.js";
+import { factsOf } from "../../engine/observe/facts-of.ts";
+import { servingIn } from "../../engine/observe/observation.ts";
+import { revisionAfter } from "../../engine/plan/revision-bump.ts";
+import type { RecoveryOptions, Situation } from "../../engine/recovery/situation.ts";
+import type { Survey } from "../run/survey/survey.ts";
 
 export function situationOf({ spec, observation, versions, formed }: Survey, options: RecoveryOptions): Situation {
   const hasQuorum = servingIn(observation.etcd).some(({ status }) => status.leaderId !== "0");

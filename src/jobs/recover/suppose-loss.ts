@@ -1,14 +1,14 @@
 /** The diagnosis that a cluster with a quorum would get if all members but one lost their data. Only for a rehearsal. */
-import { QuorateError } from "../../base/errors/errors.js";
-import { reachableHost } from "../../engine/observe/observation.js";
-import { withholding } from "../../engine/observe/withhold.js";
-import { diagnose } from "../../engine/recovery/diagnose.js";
-import type { Diagnosed } from "../../engine/recovery/diagnosis.js";
-import type { RecoveryOptions } from "../../engine/recovery/situation.js";
-import type { Survivor } from "../../engine/recovery/survivor.js";
-import type { World } from "../../world/world.js";
-import type { Survey } from "../run/survey/survey.js";
-import { situationOf } from "./situation-of.js";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { reachableHost } from "../../engine/observe/observation.ts";
+import { withholding } from "../../engine/observe/withhold.ts";
+import { diagnose } from "../../engine/recovery/diagnose.ts";
+import type { Diagnosed } from "../../engine/recovery/diagnosis.ts";
+import type { RecoveryOptions } from "../../engine/recovery/situation.ts";
+import type { Survivor } from "../../engine/recovery/survivor.ts";
+import type { World } from "../../world/world.ts";
+import type { Survey } from "../run/survey/survey.ts";
+import { situationOf } from "./situation-of.ts";
 
 /** @param served the members, as a survey with a quorum has read them @throws QuorateError E_HOST_*, E_USAGE */
 export async function supposeLoss(

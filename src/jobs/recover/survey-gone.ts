@@ -1,14 +1,14 @@
 /** Finds the members that the operator has called gone in the member list of a running cluster. Changes nothing. */
-import { ifEtcdFails, type Cluster, type MemberListing } from "../../adapters/etcd/cluster.js";
-import type { Connection, MemberEndpoint } from "../../cluster-file/connection.js";
-import type { Spec } from "../../cluster-file/spec.js";
-import { placeOf } from "../../cluster-file/target.js";
-import { servingIn, type ListedObservation } from "../../engine/observe/observation.js";
-import { matchGone, type FoundAddress, type GoneMember } from "../../engine/plan/gone-members.js";
-import { noUpkeep } from "../../engine/plan/upkeep.js";
-import type { Survey } from "../run/survey/survey.js";
-import { findUnheard } from "../../engine/observe/unheard-peers.js";
-import type { ConnectionWorld } from "../../world/world.js";
+import { ifEtcdFails, type Cluster, type MemberListing } from "../../adapters/etcd/cluster.ts";
+import type { Connection, MemberEndpoint } from "../../cluster-file/connection.ts";
+import type { Spec } from "../../cluster-file/spec.ts";
+import { placeOf } from "../../cluster-file/target.ts";
+import { servingIn, type ListedObservation } from "../../engine/observe/observation.ts";
+import { matchGone, type FoundAddress, type GoneMember } from "../../engine/plan/gone-members.ts";
+import { noUpkeep } from "../../engine/plan/upkeep.ts";
+import type { Survey } from "../run/survey/survey.ts";
+import { findUnheard } from "../../engine/observe/unheard-peers.ts";
+import type { ConnectionWorld } from "../../world/world.ts";
 
 export interface GoneRequest {
   /** The values of `--gone`. */

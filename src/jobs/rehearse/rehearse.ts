@@ -1,22 +1,22 @@
 /** Prepares a repair, stages and starts its data, and leaves the cluster as it is. */
-import type { Rehearsal, RehearsalProblem } from "../../adapters/records/rehearsal.js";
-import { readRehearsals, recordRehearsal } from "../../adapters/records/rehearsals.js";
-import { catalogue } from "../../base/errors/catalogue.js";
-import { QuorateError, type ErrorCode } from "../../base/errors/errors.js";
-import type { Problem } from "../../engine/plan/plan.js";
-import type { RecoveryOptions } from "../../engine/recovery/situation.js";
-import { withAdviceFor } from "../../platforms/of-cluster.js";
-import type { Context } from "../connect/context.js";
-import type { SourceChoice } from "../connect/snapshot/source-choice.js";
-import { startHelpersInTurn } from "../connect/workload/open-in-turn.js";
-import { isRemovalDue } from "../recover/remove-gone.js";
-import type { RestoreOptions } from "../restore/options.js";
-import { demandNotAborted } from "../run/change.js";
-import type { JobOptions } from "../run/job.js";
-import { noTrials, problemOf } from "../run/preflight/trial.js";
-import { rehearseRebuild, rehearseRecovery, rehearseRestore, type Rehearsed } from "./repairs.js";
-import { withAppliedFile } from "../run/applied/applied-context.js";
-import type { RevertOptions } from "../run/applied/compare-file.js";
+import type { Rehearsal, RehearsalProblem } from "../../adapters/records/rehearsal.ts";
+import { readRehearsals, recordRehearsal } from "../../adapters/records/rehearsals.ts";
+import { catalogue } from "../../base/errors/catalogue.ts";
+import { QuorateError, type ErrorCode } from "../../base/errors/errors.ts";
+import type { Problem } from "../../engine/plan/plan.ts";
+import type { RecoveryOptions } from "../../engine/recovery/situation.ts";
+import { withAdviceFor } from "../../platforms/of-cluster.ts";
+import type { Context } from "../connect/context.ts";
+import type { SourceChoice } from "../connect/snapshot/source-choice.ts";
+import { startHelpersInTurn } from "../connect/workload/open-in-turn.ts";
+import { isRemovalDue } from "../recover/remove-gone.ts";
+import type { RestoreOptions } from "../restore/options.ts";
+import { demandNotAborted } from "../run/change.ts";
+import type { JobOptions } from "../run/job.ts";
+import { noTrials, problemOf } from "../run/preflight/trial.ts";
+import { rehearseRebuild, rehearseRecovery, rehearseRestore, type Rehearsed } from "./repairs.ts";
+import { withAppliedFile } from "../run/applied/applied-context.ts";
+import type { RevertOptions } from "../run/applied/compare-file.ts";
 
 export type RehearseOptions = JobOptions & RehearsedChoice;
 

@@ -1,12 +1,12 @@
 /** The database of a member that serves. Its file keeps changing, so a rehearsal asks for a snapshot. */
-import type { Member } from "../../adapters/etcd/cluster.js";
-import { memberNamed } from "../../cluster-file/spec.js";
-import { saveDatabase, saveSnapshot } from "../../data/salvage/served-database.js";
-import { servingUrl } from "../../engine/observe/observation.js";
-import type { World } from "../../world/world.js";
-import type { Survey } from "../run/survey/survey.js";
-import type { NewData } from "../../data/salvage/order.js";
-import { survivorsData, type CopyData } from "../../engine/steps/copy-data.js";
+import type { Member } from "../../adapters/etcd/cluster.ts";
+import { memberNamed } from "../../cluster-file/spec.ts";
+import { saveDatabase, saveSnapshot } from "../../data/salvage/served-database.ts";
+import { servingUrl } from "../../engine/observe/observation.ts";
+import type { World } from "../../world/world.ts";
+import type { Survey } from "../run/survey/survey.ts";
+import type { NewData } from "../../data/salvage/order.ts";
+import { survivorsData, type CopyData } from "../../engine/steps/copy-data.ts";
 
 const apiOf = (member: string, { spec, observation }: Survey, world: World): Member =>
   world.cluster.member(servingUrl(observation, memberNamed(spec, member)));

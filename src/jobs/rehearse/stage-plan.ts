@@ -2,18 +2,18 @@
  * Runs the steps with which a repair stages and tries its new data, and removes what they have made. They run under the
  * lock, and without a journal.
  */
-import type { HostAction } from "../../adapters/host/host.js";
-import { memberNamed } from "../../cluster-file/spec.js";
-import { servingUrl } from "../../engine/observe/observation.js";
-import type { CopyData } from "../../engine/steps/copy-data.js";
-import { kindOf, type Step } from "../../engine/steps/kinds.js";
-import type { StepContext } from "../../engine/steps/step.js";
-import type { World } from "../../world/world.js";
-import type { Planned } from "../run/compare-before-adding.js";
-import { lackOfRoom } from "../run/preflight/room-to-stage.js";
-import { rehearsedData } from "./served-data.js";
-import type { Trial } from "../run/preflight/trial.js";
-import { databaseBytesOf } from "../../engine/observe/database.js";
+import type { HostAction } from "../../adapters/host/host.ts";
+import { memberNamed } from "../../cluster-file/spec.ts";
+import { servingUrl } from "../../engine/observe/observation.ts";
+import type { CopyData } from "../../engine/steps/copy-data.ts";
+import { kindOf, type Step } from "../../engine/steps/kinds.ts";
+import type { StepContext } from "../../engine/steps/step.ts";
+import type { World } from "../../world/world.ts";
+import type { Planned } from "../run/compare-before-adding.ts";
+import { lackOfRoom } from "../run/preflight/room-to-stage.ts";
+import { rehearsedData } from "./served-data.ts";
+import type { Trial } from "../run/preflight/trial.ts";
+import { databaseBytesOf } from "../../engine/observe/database.ts";
 
 export const stagingOfData = "the new data, staged beside the old";
 

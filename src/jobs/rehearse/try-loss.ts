@@ -1,18 +1,18 @@
 /** Chooses the member list and makes the plan again, from what the loss of some members' data would leave. */
-import { QuorateError } from "../../base/errors/errors.js";
-import { adviceOf } from "../../base/errors/advised.js";
-import type { MemberList } from "../../cluster-file/member-list.js";
-import type { MemberSpec } from "../../cluster-file/spec.js";
-import { wasFound } from "../../cluster-file/target.js";
-import { chooseMemberList } from "../../engine/members/choose-list.js";
-import { listInAnswer } from "../../engine/members/of-answer.js";
-import { settingOf } from "../../engine/observe/member-start.js";
-import { reachableHost, servingIn } from "../../engine/observe/observation.js";
-import { withholding } from "../../engine/observe/withhold.js";
-import type { Planned } from "../run/compare-before-adding.js";
-import { planOf, type Survey } from "../run/survey/survey.js";
-import { peerUrlOf } from "../connect/machines/peer-url.js";
-import type { Trial } from "../run/preflight/trial.js";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { adviceOf } from "../../base/errors/advised.ts";
+import type { MemberList } from "../../cluster-file/member-list.ts";
+import type { MemberSpec } from "../../cluster-file/spec.ts";
+import { wasFound } from "../../cluster-file/target.ts";
+import { chooseMemberList } from "../../engine/members/choose-list.ts";
+import { listInAnswer } from "../../engine/members/of-answer.ts";
+import { settingOf } from "../../engine/observe/member-start.ts";
+import { reachableHost, servingIn } from "../../engine/observe/observation.ts";
+import { withholding } from "../../engine/observe/withhold.ts";
+import type { Planned } from "../run/compare-before-adding.ts";
+import { planOf, type Survey } from "../run/survey/survey.ts";
+import { peerUrlOf } from "../connect/machines/peer-url.ts";
+import type { Trial } from "../run/preflight/trial.ts";
 
 /**
  * @param stored the lists in the last backup, in the records and in the settings

@@ -2,17 +2,17 @@
  * Runs the executor's own waits and checks on the members that serve. A start has had its effect on such a member, so a
  * source that does not show the effect now would not show it during the repair either.
  */
-import { QuorateError } from "../../base/errors/errors.js";
-import { failedReads } from "../../engine/apply/prove-repair.js";
-import { waitForEffect, waitForGuard } from "../../engine/apply/wait.js";
-import { Watcher } from "../../engine/apply/watcher.js";
-import { compareHashes } from "../../engine/observe/hashes.js";
-import { endpointsIn, servingIn } from "../../engine/observe/observation.js";
-import type { Step } from "../../engine/steps/kinds.js";
-import type { World } from "../../world/world.js";
-import type { Planned } from "../run/compare-before-adding.js";
-import { expectationOf, type Survey } from "../run/survey/survey.js";
-import type { Trial } from "../run/preflight/trial.js";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { failedReads } from "../../engine/apply/prove-repair.ts";
+import { waitForEffect, waitForGuard } from "../../engine/apply/wait.ts";
+import { Watcher } from "../../engine/apply/watcher.ts";
+import { compareHashes } from "../../engine/observe/hashes.ts";
+import { endpointsIn, servingIn } from "../../engine/observe/observation.ts";
+import type { Step } from "../../engine/steps/kinds.ts";
+import type { World } from "../../world/world.ts";
+import type { Planned } from "../run/compare-before-adding.ts";
+import { expectationOf, type Survey } from "../run/survey/survey.ts";
+import type { Trial } from "../run/preflight/trial.ts";
 
 /** Nothing has to start, so this only allows for slow answers. */
 const limitMs = 20_000;

@@ -1,19 +1,19 @@
 /** What a restore takes when the operator names nothing. */
 import { rm } from "node:fs/promises";
 import { join } from "node:path";
-import type { RestoredPoint } from "../../adapters/records/ledger.js";
-import { byHand, otherwise, quorate } from "../../base/errors/advice.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import type { Chain } from "../../data/archive/chain.js";
-import type { Reached } from "../../data/archive/events.js";
-import { lastState, laterData, type LaterData } from "../../data/archive/last-state.js";
-import { snapshotOf } from "../../data/archive/snapshot-at.js";
-import type { Backup, Catalogue } from "../../data/backup/backup.js";
-import { readCatalogue } from "../../data/backup/catalogue.js";
-import { chooseBackup } from "../../data/backup/choose.js";
-import { asFailure } from "../../data/backup/failure.js";
-import { ownAndEarlier } from "../../data/backup/owner.js";
-import type { BackupWorld } from "../../world/world.js";
+import type { RestoredPoint } from "../../adapters/records/ledger.ts";
+import { byHand, otherwise, quorate } from "../../base/errors/advice.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import type { Chain } from "../../data/archive/chain.ts";
+import type { Reached } from "../../data/archive/events.ts";
+import { lastState, laterData, type LaterData } from "../../data/archive/last-state.ts";
+import { snapshotOf } from "../../data/archive/snapshot-at.ts";
+import type { Backup, Catalogue } from "../../data/backup/backup.ts";
+import { readCatalogue } from "../../data/backup/catalogue.ts";
+import { chooseBackup } from "../../data/backup/choose.ts";
+import { asFailure } from "../../data/backup/failure.ts";
+import { ownAndEarlier } from "../../data/backup/owner.ts";
+import type { BackupWorld } from "../../world/world.ts";
 import {
   backupSource,
   checkReplayed,
@@ -23,7 +23,7 @@ import {
   type FetchedSnapshot,
   type Fetching,
   type RestoreSource,
-} from "./restore-source.js";
+} from "./restore-source.ts";
 
 interface Listeners {
   readonly onNotes?: (notes: readonly string[]) => void;

@@ -1,25 +1,25 @@
 /** Checks on this machine that a snapshot gives a working cluster with the version that is to run it. */
 import { rm, stat } from "node:fs/promises";
-import { asEtcdError, type Member } from "../../adapters/etcd/cluster.js";
-import { etcdErrorName } from "../../adapters/etcd/keys/error-names.js";
-import { awaitedLater } from "../../base/files/write-stream.js";
-import type { Spec } from "../../cluster-file/spec.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import { countAt } from "../../data/backup/fingerprint.js";
-import { snapshotContent, type SnapshotContent } from "../../data/backup/snapshot-content.js";
-import { databaseIn, type DatabaseState } from "../../data/salvage/data-folder.js";
-import { commonNameIn } from "../../engine/observe/auth.js";
-import { desiredQuotaOf } from "../../engine/observe/database.js";
-import type { PreparedRestore } from "../../engine/plan/restoration.js";
-import { compareVersions, lineOf } from "../../base/versions/versions.js";
-import { readOldData, type OldData } from "../../data/coordination/old-data.js";
-import { failsAs } from "../../engine/steps/ask-cluster.js";
-import { platformKeeps } from "../../platforms/of-cluster.js";
-import type { World } from "../../world/world.js";
-import { makeMembers } from "./make-members.js";
-import type { RestoreChoices } from "./options.js";
-import type { FetchedSnapshot } from "./restore-source.js";
-import type { AuthState } from "../../data/salvage/stored-users.js";
+import { asEtcdError, type Member } from "../../adapters/etcd/cluster.ts";
+import { etcdErrorName } from "../../adapters/etcd/keys/error-names.ts";
+import { awaitedLater } from "../../base/files/write-stream.ts";
+import type { Spec } from "../../cluster-file/spec.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { countAt } from "../../data/backup/fingerprint.ts";
+import { snapshotContent, type SnapshotContent } from "../../data/backup/snapshot-content.ts";
+import { databaseIn, type DatabaseState } from "../../data/salvage/data-folder.ts";
+import { commonNameIn } from "../../engine/observe/auth.ts";
+import { desiredQuotaOf } from "../../engine/observe/database.ts";
+import type { PreparedRestore } from "../../engine/plan/restoration.ts";
+import { compareVersions, lineOf } from "../../base/versions/versions.ts";
+import { readOldData, type OldData } from "../../data/coordination/old-data.ts";
+import { failsAs } from "../../engine/steps/ask-cluster.ts";
+import { platformKeeps } from "../../platforms/of-cluster.ts";
+import type { World } from "../../world/world.ts";
+import { makeMembers } from "./make-members.ts";
+import type { RestoreChoices } from "./options.ts";
+import type { FetchedSnapshot } from "./restore-source.ts";
+import type { AuthState } from "../../data/salvage/stored-users.ts";
 
 interface Fitting extends Pick<DatabaseState, "puts">, Pick<RestoreChoices, "defersTrial"> {
   readonly spec: Spec;

@@ -1,14 +1,14 @@
 /** Makes the hashes for users of the cluster file that neither a database nor the records have. */
 import { join } from "node:path";
-import type { Hidden } from "../../adapters/pki/passwords.js";
-import { inWorkFolder } from "../../base/files/work-folder.js";
-import type { UserLogin } from "../../cluster-file/login.js";
-import type { Spec } from "../../cluster-file/spec.js";
-import { writeEmptyDatabase } from "../../data/salvage/data-folder.js";
-import { usersOfMember } from "../../data/salvage/stored-users.js";
-import { failsAs } from "../../engine/steps/ask-cluster.js";
-import type { World } from "../../world/world.js";
-import { makeMembers } from "./make-members.js";
+import type { Hidden } from "../../adapters/pki/passwords.ts";
+import { inWorkFolder } from "../../base/files/work-folder.ts";
+import type { UserLogin } from "../../cluster-file/login.ts";
+import type { Spec } from "../../cluster-file/spec.ts";
+import { writeEmptyDatabase } from "../../data/salvage/data-folder.ts";
+import { usersOfMember } from "../../data/salvage/stored-users.ts";
+import { failsAs } from "../../engine/steps/ask-cluster.ts";
+import type { World } from "../../world/world.ts";
+import { makeMembers } from "./make-members.ts";
 
 interface Hashing {
   readonly spec: Spec;

@@ -2,25 +2,25 @@
 import { existsSync } from "node:fs";
 import { mkdir, rename, rm } from "node:fs/promises";
 import { join, resolve } from "node:path";
-import { pkiFolder } from "../../adapters/pki/files.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import { repeating, withoutCluster } from "../../base/errors/advice.js";
-import { makeRecordsFolder, syncFolder, writeNew } from "../../base/files/durable-file.js";
-import { inspectIfThere } from "../../cluster-file/file-context.js";
-import { loadSpec } from "../../cluster-file/load.js";
-import type { Spec } from "../../cluster-file/spec.js";
-import type { Backup } from "../../data/backup/backup.js";
-import { readCatalogue } from "../../data/backup/catalogue.js";
-import { chooseBackup } from "../../data/backup/choose.js";
-import { readCaKeys, readContext } from "../../data/backup/fetch.js";
-import { adoptSigningKey } from "../../data/backup/signing-key.js";
-import type { Store } from "../../data/backup/store.js";
-import { platformKeeps } from "../../platforms/of-cluster.js";
-import { openBackups } from "../../world/open-backups.js";
-import type { Context } from "../connect/context.js";
-import type { JobOptions } from "../run/job.js";
-import { createFile } from "../../cluster-file/write-file.js";
-import type { BackupChoice } from "../connect/snapshot/source-choice.js";
+import { pkiFolder } from "../../adapters/pki/files.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { repeating, withoutCluster } from "../../base/errors/advice.ts";
+import { makeRecordsFolder, syncFolder, writeNew } from "../../base/files/durable-file.ts";
+import { inspectIfThere } from "../../cluster-file/file-context.ts";
+import { loadSpec } from "../../cluster-file/load.ts";
+import type { Spec } from "../../cluster-file/spec.ts";
+import type { Backup } from "../../data/backup/backup.ts";
+import { readCatalogue } from "../../data/backup/catalogue.ts";
+import { chooseBackup } from "../../data/backup/choose.ts";
+import { readCaKeys, readContext } from "../../data/backup/fetch.ts";
+import { adoptSigningKey } from "../../data/backup/signing-key.ts";
+import type { Store } from "../../data/backup/store.ts";
+import { platformKeeps } from "../../platforms/of-cluster.ts";
+import { openBackups } from "../../world/open-backups.ts";
+import type { Context } from "../connect/context.ts";
+import type { JobOptions } from "../run/job.ts";
+import { createFile } from "../../cluster-file/write-file.ts";
+import type { BackupChoice } from "../connect/snapshot/source-choice.ts";
 
 /** A cluster file that exists is kept, so the operator can name new hosts in it. */
 export async function inheritRecords(context: Context, options: BackupChoice & JobOptions): Promise<void> {

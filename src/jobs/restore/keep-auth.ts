@@ -1,16 +1,16 @@
 /** Decides who the users of a restored cluster are: old data neither brings access back nor switches authentication off. */
-import type { UserChanges } from "../../adapters/pki/user-changes.js";
-import { byHand, otherwise, quorate, repeating, withFile } from "../../base/errors/advice.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import { amendedUsers, type Amended } from "../../data/salvage/amended-users.js";
-import type { AuthData } from "../../data/salvage/stored-users.js";
-import { userDifferences } from "../../data/salvage/user-differences.js";
-import { highest } from "../../engine/observe/observation.js";
-import type { RestoreRecord } from "../../engine/observe/restore-record.js";
-import type { AuthOutcome, RestoredUsers } from "../../engine/plan/restoration.js";
-import { hashesOf } from "./hash-passwords.js";
-import { presentAuth, type AuthSearch, type PresentAuth, type PresentUsers } from "./present-auth.js";
-import { isOfOtherCluster } from "./whose-data.js";
+import type { UserChanges } from "../../adapters/pki/user-changes.ts";
+import { byHand, otherwise, quorate, repeating, withFile } from "../../base/errors/advice.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { amendedUsers, type Amended } from "../../data/salvage/amended-users.ts";
+import type { AuthData } from "../../data/salvage/stored-users.ts";
+import { userDifferences } from "../../data/salvage/user-differences.ts";
+import { highest } from "../../engine/observe/observation.ts";
+import type { RestoreRecord } from "../../engine/observe/restore-record.ts";
+import type { AuthOutcome, RestoredUsers } from "../../engine/plan/restoration.ts";
+import { hashesOf } from "./hash-passwords.ts";
+import { presentAuth, type AuthSearch, type PresentAuth, type PresentUsers } from "./present-auth.ts";
+import { isOfOtherCluster } from "./whose-data.ts";
 
 export interface AuthKeeping extends AuthSearch {
   /** Whether the restored data has authentication enabled. */

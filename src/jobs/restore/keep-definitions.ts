@@ -1,21 +1,21 @@
 /** Gives a restore the present `config` and `initialize` of Patroni, where the old cluster still serves them. */
-import { ifEtcdFails, type Member, type MemberStatus } from "../../adapters/etcd/cluster.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import { again, byHand, joined } from "../../base/errors/advice.js";
-import { sha256Of } from "../../base/files/digest.js";
-import { everyone } from "../../cluster-file/spec.js";
-import { liveIdentity } from "../../data/backup/live-lineage.js";
-import type { Manifest } from "../../data/backup/manifest.js";
-import { identityInManifest } from "../../data/backup/succession.js";
-import { withDefinitions, type Coordination, type ExactChoice } from "../../data/coordination/coordination.js";
-import { judgeDefinitions, type DefinitionName, type DefinitionValues } from "../../data/coordination/definitions.js";
-import type { OldData } from "../../data/coordination/old-data.js";
-import { presentValues, whyBroken, type PresentValue } from "../../data/coordination/present-definitions.js";
-import { servingUrl } from "../../engine/observe/observation.js";
-import { latestRestore } from "../../engine/observe/restore-record.js";
-import type { PreparedRestore } from "../../engine/plan/restoration.js";
-import type { World } from "../../world/world.js";
-import type { Survey } from "../run/survey/survey.js";
+import { ifEtcdFails, type Member, type MemberStatus } from "../../adapters/etcd/cluster.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { again, byHand, joined } from "../../base/errors/advice.ts";
+import { sha256Of } from "../../base/files/digest.ts";
+import { everyone } from "../../cluster-file/spec.ts";
+import { liveIdentity } from "../../data/backup/live-lineage.ts";
+import type { Manifest } from "../../data/backup/manifest.ts";
+import { identityInManifest } from "../../data/backup/succession.ts";
+import { withDefinitions, type Coordination, type ExactChoice } from "../../data/coordination/coordination.ts";
+import { judgeDefinitions, type DefinitionName, type DefinitionValues } from "../../data/coordination/definitions.ts";
+import type { OldData } from "../../data/coordination/old-data.ts";
+import { presentValues, whyBroken, type PresentValue } from "../../data/coordination/present-definitions.ts";
+import { servingUrl } from "../../engine/observe/observation.ts";
+import { latestRestore } from "../../engine/observe/restore-record.ts";
+import type { PreparedRestore } from "../../engine/plan/restoration.ts";
+import type { World } from "../../world/world.ts";
+import type { Survey } from "../run/survey/survey.ts";
 
 interface Keeping extends OldData, ExactChoice {
   readonly revision: bigint;

@@ -1,16 +1,16 @@
 /** What the restore of a cluster of kubeadm needs in addition when nodes are lost. */
 import { posix } from "node:path";
-import { storeInterimLogin } from "../../adapters/pki/interim-login.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import type { Spec } from "../../cluster-file/spec.js";
-import { contentOf } from "../../data/backup/control-plane-part.js";
-import { makeNode } from "./control-plane/make-node.js";
-import { savedControlPlane, withoutFilesAdvice, type SavedControlPlane } from "./control-plane/saved-control-plane.js";
-import { withNewNodes } from "./control-plane/survey-new-nodes.js";
-import type { Survey } from "../run/survey/survey.js";
-import type { BackupWorld, World } from "../../world/world.js";
-import type { Context } from "../connect/context.js";
-import type { SourceChoice } from "../connect/snapshot/source-choice.js";
+import { storeInterimLogin } from "../../adapters/pki/interim-login.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import type { Spec } from "../../cluster-file/spec.ts";
+import { contentOf } from "../../data/backup/control-plane-part.ts";
+import { makeNode } from "./control-plane/make-node.ts";
+import { savedControlPlane, withoutFilesAdvice, type SavedControlPlane } from "./control-plane/saved-control-plane.ts";
+import { withNewNodes } from "./control-plane/survey-new-nodes.ts";
+import type { Survey } from "../run/survey/survey.ts";
+import type { BackupWorld, World } from "../../world/world.ts";
+import type { Context } from "../connect/context.ts";
+import type { SourceChoice } from "../connect/snapshot/source-choice.ts";
 
 export interface LostNodes {
   /** The world in which nodes can be made. */

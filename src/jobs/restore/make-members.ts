@@ -1,14 +1,14 @@
 /** Makes the new data of every member on this machine. */
 import { stat } from "node:fs/promises";
 import { join } from "node:path";
-import { memberIdOf } from "../../adapters/etcd/identity.js";
-import type { ListedMember } from "../../adapters/etcd/cluster.js";
-import { isLocalCluster } from "../../cluster-file/local-cluster.js";
-import type { Spec } from "../../cluster-file/spec.js";
-import { databaseIn } from "../../data/salvage/data-folder.js";
-import type { SalvagedFile } from "../../data/salvage/order.js";
-import { writeRestoredFolders, type RestoredCluster } from "../../data/salvage/restored-folder.js";
-import { filesOf } from "../../data/salvage/salvage.js";
+import { memberIdOf } from "../../adapters/etcd/identity.ts";
+import type { ListedMember } from "../../adapters/etcd/cluster.ts";
+import { isLocalCluster } from "../../cluster-file/local-cluster.ts";
+import type { Spec } from "../../cluster-file/spec.ts";
+import { databaseIn } from "../../data/salvage/data-folder.ts";
+import type { SalvagedFile } from "../../data/salvage/order.ts";
+import { writeRestoredFolders, type RestoredCluster } from "../../data/salvage/restored-folder.ts";
+import { filesOf } from "../../data/salvage/salvage.ts";
 
 export interface MadeMembers {
   /** The data directory of the first member. The others differ from it only in the member's ID. */

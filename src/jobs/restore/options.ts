@@ -1,14 +1,14 @@
 /** The options and the result of `restore`, and the options that exclude each other. */
-import { QuorateError } from "../../base/errors/errors.js";
-import type { Spec } from "../../cluster-file/spec.js";
-import { wasFound } from "../../cluster-file/target.js";
-import type { ExactChoice } from "../../data/coordination/coordination.js";
-import type { RestoreRecord } from "../../engine/observe/restore-record.js";
-import { platformOfCluster } from "../../platforms/of-cluster.js";
-import type { SourceChoice } from "../connect/snapshot/source-choice.js";
-import type { Allowances, ChangeOptions } from "../run/options.js";
-import type { ChangeResult } from "../run/result.js";
-import type { RestoreSource } from "./restore-source.js";
+import { QuorateError } from "../../base/errors/errors.ts";
+import type { Spec } from "../../cluster-file/spec.ts";
+import { wasFound } from "../../cluster-file/target.ts";
+import type { ExactChoice } from "../../data/coordination/coordination.ts";
+import type { RestoreRecord } from "../../engine/observe/restore-record.ts";
+import { platformOfCluster } from "../../platforms/of-cluster.ts";
+import type { SourceChoice } from "../connect/snapshot/source-choice.ts";
+import type { Allowances, ChangeOptions } from "../run/options.ts";
+import type { ChangeResult } from "../run/result.ts";
+import type { RestoreSource } from "./restore-source.ts";
 
 export interface RestoreChoices extends ExactChoice {
   readonly source: RestoreSource;

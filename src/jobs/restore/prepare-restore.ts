@@ -1,31 +1,31 @@
 /** A new restore: fetches the snapshot, chooses version, token and revision, and checks that it can be restored. */
 import { randomBytes } from "node:crypto";
-import { supervisorOf } from "../../adapters/host/places/supervisors.js";
-import { ifQuorateError, QuorateError } from "../../base/errors/errors.js";
-import { compareVersions } from "../../base/versions/versions.js";
-import type { Spec } from "../../cluster-file/spec.js";
-import { canServeV2, servesV2 } from "../../data/backup/v2-part.js";
-import { leftOutOf } from "../../data/coordination/coordination.js";
-import { putsOf, v2KeysWith, v2KeysWithout } from "../../data/coordination/old-data.js";
-import { rootsIn, usersInFile } from "../../data/salvage/stored-users.js";
-import { userDifferences } from "../../data/salvage/user-differences.js";
-import { judgeCopies } from "../../engine/copies/judge-copies.js";
-import { servedCopy } from "../../engine/copies/served-copy.js";
-import { factsOf, plannedClusterId } from "../../engine/observe/facts-of.js";
-import { servingIn } from "../../engine/observe/observation.js";
-import { latestRestore, pointOf, type RestoreRecord } from "../../engine/observe/restore-record.js";
-import { positionAfter, positionAt } from "../../engine/recovery/index-jump.js";
-import type { ChangedPeerUrl, PreparedRestore } from "../../engine/plan/restoration.js";
-import { revisionAfter, type KnownRevision } from "../../engine/plan/revision-bump.js";
-import { platformKeeps, platformOfCluster } from "../../platforms/of-cluster.js";
-import type { World } from "../../world/world.js";
-import type { Survey } from "../run/survey/survey.js";
-import { asUnfit, contentOf, fitSnapshot, oldDataOf } from "./fit-snapshot.js";
-import { keepAuth } from "./keep-auth.js";
-import { keepDefinitions } from "./keep-definitions.js";
-import type { RestoreChoices } from "./options.js";
-import type { FetchedSnapshot } from "./restore-source.js";
-import { demandUnambiguous, servedIn } from "./served-history.js";
+import { supervisorOf } from "../../adapters/host/places/supervisors.ts";
+import { ifQuorateError, QuorateError } from "../../base/errors/errors.ts";
+import { compareVersions } from "../../base/versions/versions.ts";
+import type { Spec } from "../../cluster-file/spec.ts";
+import { canServeV2, servesV2 } from "../../data/backup/v2-part.ts";
+import { leftOutOf } from "../../data/coordination/coordination.ts";
+import { putsOf, v2KeysWith, v2KeysWithout } from "../../data/coordination/old-data.ts";
+import { rootsIn, usersInFile } from "../../data/salvage/stored-users.ts";
+import { userDifferences } from "../../data/salvage/user-differences.ts";
+import { judgeCopies } from "../../engine/copies/judge-copies.ts";
+import { servedCopy } from "../../engine/copies/served-copy.ts";
+import { factsOf, plannedClusterId } from "../../engine/observe/facts-of.ts";
+import { servingIn } from "../../engine/observe/observation.ts";
+import { latestRestore, pointOf, type RestoreRecord } from "../../engine/observe/restore-record.ts";
+import { positionAfter, positionAt } from "../../engine/recovery/index-jump.ts";
+import type { ChangedPeerUrl, PreparedRestore } from "../../engine/plan/restoration.ts";
+import { revisionAfter, type KnownRevision } from "../../engine/plan/revision-bump.ts";
+import { platformKeeps, platformOfCluster } from "../../platforms/of-cluster.ts";
+import type { World } from "../../world/world.ts";
+import type { Survey } from "../run/survey/survey.ts";
+import { asUnfit, contentOf, fitSnapshot, oldDataOf } from "./fit-snapshot.ts";
+import { keepAuth } from "./keep-auth.ts";
+import { keepDefinitions } from "./keep-definitions.ts";
+import type { RestoreChoices } from "./options.ts";
+import type { FetchedSnapshot } from "./restore-source.ts";
+import { demandUnambiguous, servedIn } from "./served-history.ts";
 
 /** Changes nothing on a host. @throws QuorateError E_RESTORE_SOURCE, and the errors of the source */
 export async function prepareRestore(

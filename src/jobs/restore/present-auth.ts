@@ -1,20 +1,20 @@
 /** Finds out whether the cluster that a restore replaces has authentication enabled, and who its users are. */
 import { join } from "node:path";
-import { EtcdError, type Member, type MemberStatus } from "../../adapters/etcd/cluster.js";
-import { again, byHand, joined } from "../../base/errors/advice.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import { everyone, type MemberSpec } from "../../cluster-file/spec.js";
-import { asFailure } from "../../data/backup/failure.js";
-import { identityInManifest } from "../../data/backup/succession.js";
-import { evidenceOf } from "../../data/lineage/collect.js";
-import { compareRestored, wasBroughtIn } from "../../data/lineage/compare.js";
-import { MemberFiles } from "../../data/salvage/member-files.js";
-import { rootsIn, stateOnDisk, usersOfServing, usersOnDisk, type AuthData } from "../../data/salvage/stored-users.js";
-import { highest, reachableHost, servingUrl } from "../../engine/observe/observation.js";
-import { latestRestore } from "../../engine/observe/restore-record.js";
-import type { World } from "../../world/world.js";
-import type { Survey } from "../run/survey/survey.js";
-import type { FetchedSnapshot } from "./restore-source.js";
+import { EtcdError, type Member, type MemberStatus } from "../../adapters/etcd/cluster.ts";
+import { again, byHand, joined } from "../../base/errors/advice.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { everyone, type MemberSpec } from "../../cluster-file/spec.ts";
+import { asFailure } from "../../data/backup/failure.ts";
+import { identityInManifest } from "../../data/backup/succession.ts";
+import { evidenceOf } from "../../data/lineage/collect.ts";
+import { compareRestored, wasBroughtIn } from "../../data/lineage/compare.ts";
+import { MemberFiles } from "../../data/salvage/member-files.ts";
+import { rootsIn, stateOnDisk, usersOfServing, usersOnDisk, type AuthData } from "../../data/salvage/stored-users.ts";
+import { highest, reachableHost, servingUrl } from "../../engine/observe/observation.ts";
+import { latestRestore } from "../../engine/observe/restore-record.ts";
+import type { World } from "../../world/world.ts";
+import type { Survey } from "../run/survey/survey.ts";
+import type { FetchedSnapshot } from "./restore-source.ts";
 
 export interface PresentAuth {
   readonly isEnabled: boolean;

@@ -1,26 +1,26 @@
 /** Where the snapshot of a restore comes from: a file, a backup, or a backup with its archive. */
 import { join } from "node:path";
-import { readChain } from "../../data/archive/chain.js";
-import type { Reached } from "../../data/archive/events.js";
-import type { Moment } from "../../data/archive/moment.js";
-import { snapshotAt, type Replayed } from "../../data/archive/snapshot-at.js";
-import type { BackupContext, Manifest } from "../../data/backup/manifest.js";
-import { isStale, type Backup, type Catalogue } from "../../data/backup/backup.js";
-import { readCatalogue } from "../../data/backup/catalogue.js";
-import { chooseBackup } from "../../data/backup/choose.js";
-import { fetchSnapshot, readContext, type Transfer } from "../../data/backup/fetch.js";
-import { laterElsewhereNotes } from "../../data/backup/taken-elsewhere.js";
-import { wasTakenAt } from "../../data/backup/namesakes.js";
-import { isOfOtherCluster, ofCluster, ownAndEarlier } from "../../data/backup/owner.js";
-import { compareWithManifest, showsManifest } from "../../data/backup/proof.js";
-import type { Store } from "../../data/backup/store.js";
-import { unpackSnapshot, type UnpackOptions } from "../../data/backup/unpack/unpack-snapshot.js";
-import { fetchV2Keys } from "../../data/backup/v2-part.js";
-import type { ListedMember, V2Key } from "../../adapters/etcd/cluster.js";
-import type { RestoredPoint } from "../../adapters/records/ledger.js";
-import { ifQuorateError } from "../../base/errors/errors.js";
-import type { KnownRevision } from "../../engine/plan/revision-bump.js";
-import type { BackupWorld } from "../../world/world.js";
+import { readChain } from "../../data/archive/chain.ts";
+import type { Reached } from "../../data/archive/events.ts";
+import type { Moment } from "../../data/archive/moment.ts";
+import { snapshotAt, type Replayed } from "../../data/archive/snapshot-at.ts";
+import type { BackupContext, Manifest } from "../../data/backup/manifest.ts";
+import { isStale, type Backup, type Catalogue } from "../../data/backup/backup.ts";
+import { readCatalogue } from "../../data/backup/catalogue.ts";
+import { chooseBackup } from "../../data/backup/choose.ts";
+import { fetchSnapshot, readContext, type Transfer } from "../../data/backup/fetch.ts";
+import { laterElsewhereNotes } from "../../data/backup/taken-elsewhere.ts";
+import { wasTakenAt } from "../../data/backup/namesakes.ts";
+import { isOfOtherCluster, ofCluster, ownAndEarlier } from "../../data/backup/owner.ts";
+import { compareWithManifest, showsManifest } from "../../data/backup/proof.ts";
+import type { Store } from "../../data/backup/store.ts";
+import { unpackSnapshot, type UnpackOptions } from "../../data/backup/unpack/unpack-snapshot.ts";
+import { fetchV2Keys } from "../../data/backup/v2-part.ts";
+import type { ListedMember, V2Key } from "../../adapters/etcd/cluster.ts";
+import type { RestoredPoint } from "../../adapters/records/ledger.ts";
+import { ifQuorateError } from "../../base/errors/errors.ts";
+import type { KnownRevision } from "../../engine/plan/revision-bump.ts";
+import type { BackupWorld } from "../../world/world.ts";
 
 export interface RestoreSource {
   /** Identifies the request; "" continues any unfinished restore. */

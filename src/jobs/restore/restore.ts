@@ -1,20 +1,20 @@
 /** `quorate restore`: replaces the cluster's data by that of a backup, or continues doing so. The old data is kept. */
-import { inWorkFolder } from "../../base/files/work-folder.js";
-import { platformOfCluster } from "../../platforms/of-cluster.js";
-import type { Context } from "../connect/context.js";
-import { changeAndCheck } from "../run/change.js";
-import { inWorldOfRepair, needsFence } from "../run/fence.js";
-import { inheritRecords } from "./inherit-records.js";
+import { inWorkFolder } from "../../base/files/work-folder.ts";
+import { platformOfCluster } from "../../platforms/of-cluster.ts";
+import type { Context } from "../connect/context.ts";
+import { changeAndCheck } from "../run/change.ts";
+import { inWorldOfRepair, needsFence } from "../run/fence.ts";
+import { inheritRecords } from "./inherit-records.ts";
 import {
   demandFitOptions,
   demandPossibleFence,
   type RestoreChoices,
   type RestoreOptions,
   type RestoreResult,
-} from "./options.js";
-import { planRestore } from "./restore-run.js";
-import { withoutGone } from "./without-gone.js";
-import { withAppliedFile } from "../run/applied/applied-context.js";
+} from "./options.ts";
+import { planRestore } from "./restore-run.ts";
+import { withoutGone } from "./without-gone.ts";
+import { withAppliedFile } from "../run/applied/applied-context.ts";
 
 export async function restore(
   given: Context,
@@ -26,7 +26,7 @@ export async function restore(
   const spec = await applied.readSpec();
   demandPossibleFence(spec, options);
   const hasNodes = platformOfCluster(spec).hasControlPlane === true;
-  const nodes = hasNodes ? await (await import("./lost-nodes.js")).lostNodes(applied, options) : undefined;
+  const nodes = hasNodes ? await (await import("./lost-nodes.ts")).lostNodes(applied, options) : undefined;
   const context = await withoutGone(applied, options.gone ?? []);
   return inWorkFolder((folder) =>
     inWorldOfRepair(context, { check: true, behindFence: options.fence }, async (site, isBehindFence) => {

@@ -1,13 +1,13 @@
 /** Tells a restore that undoes a mistake from one that brings lost data back. */
-import { byHand, otherwise, quorate } from "../../base/errors/advice.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import { everyone } from "../../cluster-file/spec.js";
-import { servesHistoryOf } from "../../data/backup/live-lineage.js";
-import { servingIn, servingUrl } from "../../engine/observe/observation.js";
-import type { KnownRevision } from "../../engine/plan/revision-bump.js";
-import type { World } from "../../world/world.js";
-import type { Survey } from "../run/survey/survey.js";
-import type { FetchedSnapshot, IsServed } from "./restore-source.js";
+import { byHand, otherwise, quorate } from "../../base/errors/advice.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { everyone } from "../../cluster-file/spec.ts";
+import { servesHistoryOf } from "../../data/backup/live-lineage.ts";
+import { servingIn, servingUrl } from "../../engine/observe/observation.ts";
+import type { KnownRevision } from "../../engine/plan/revision-bump.ts";
+import type { World } from "../../world/world.ts";
+import type { Survey } from "../run/survey/survey.ts";
+import type { FetchedSnapshot, IsServed } from "./restore-source.ts";
 
 /** @param jumps the revisions at which restores and recoveries have continued the cluster */
 export const servedIn =

@@ -1,13 +1,13 @@
 /** The choice of what is restored. */
-import { QuorateError } from "../../base/errors/errors.js";
-import type { Reached } from "../../data/archive/events.js";
-import { inputAt } from "../../data/backup/unpack/input.js";
-import type { BackupWorld } from "../../world/world.js";
-import { inputAccessOf, type Reader } from "../connect/snapshot/reader.js";
-import type { SourceChoice } from "../connect/snapshot/source-choice.js";
-import type { JobOptions } from "../run/job.js";
-import { defaultSource } from "./default-source.js";
-import { backupSource, momentSource, snapshotSource, type RestoreSource } from "./restore-source.js";
+import { QuorateError } from "../../base/errors/errors.ts";
+import type { Reached } from "../../data/archive/events.ts";
+import { inputAt } from "../../data/backup/unpack/input.ts";
+import type { BackupWorld } from "../../world/world.ts";
+import { inputAccessOf, type Reader } from "../connect/snapshot/reader.ts";
+import type { SourceChoice } from "../connect/snapshot/source-choice.ts";
+import type { JobOptions } from "../run/job.ts";
+import { defaultSource } from "./default-source.ts";
+import { backupSource, momentSource, snapshotSource, type RestoreSource } from "./restore-source.ts";
 
 /** @throws QuorateError E_USAGE for choices that exclude each other */
 export function sourceOf(world: BackupWorld, reader: Reader, options: SourceChoice & JobOptions): RestoreSource {

@@ -1,18 +1,18 @@
 /** Adds to a survey what a restore needs: continues the one that the hosts record, or prepares a new one. */
-import { byHand, quorate, repeating } from "../../base/errors/advice.js";
-import { everyone, type MemberSpec } from "../../cluster-file/spec.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import { factsOf } from "../../engine/observe/facts-of.js";
-import { reachableHost, servingIn } from "../../engine/observe/observation.js";
-import { observe } from "../../engine/observe/observe.js";
-import { restoreFolders } from "../../engine/observe/restore-folders.js";
-import { pointOf, latestRestore, restoreOn, type RestoreRecord } from "../../engine/observe/restore-record.js";
-import type { PreparedRestore } from "../../engine/plan/restoration.js";
-import type { World } from "../../world/world.js";
-import { prepareRestore } from "./prepare-restore.js";
-import type { RestoreChoices } from "./options.js";
-import type { Survey } from "../run/survey/survey.js";
-import { freshest } from "../../engine/observe/member-list.js";
+import { byHand, quorate, repeating } from "../../base/errors/advice.ts";
+import { everyone, type MemberSpec } from "../../cluster-file/spec.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { factsOf } from "../../engine/observe/facts-of.ts";
+import { reachableHost, servingIn } from "../../engine/observe/observation.ts";
+import { observe } from "../../engine/observe/observe.ts";
+import { restoreFolders } from "../../engine/observe/restore-folders.ts";
+import { pointOf, latestRestore, restoreOn, type RestoreRecord } from "../../engine/observe/restore-record.ts";
+import type { PreparedRestore } from "../../engine/plan/restoration.ts";
+import type { World } from "../../world/world.ts";
+import { prepareRestore } from "./prepare-restore.ts";
+import type { RestoreChoices } from "./options.ts";
+import type { Survey } from "../run/survey/survey.ts";
+import { freshest } from "../../engine/observe/member-list.ts";
 
 export interface RestoreSurveyor {
   /** For `settledPlan`. The restore is chosen at the first call, so planning again never begins a second one. */

@@ -1,18 +1,18 @@
 /** Adds to a survey what undoing the unfinished restore needs. */
-import { byHand, quorate } from "../../base/errors/advice.js";
-import type { Remedy } from "../../base/errors/remedy.js";
-import { hasClusterFile } from "../../cluster-file/connection.js";
-import type { MemberSpec, Spec } from "../../cluster-file/spec.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import type { Reachable } from "../../adapters/host/host.js";
-import { reachableHost } from "../../engine/observe/observation.js";
-import { readKept, type Kept } from "../../engine/observe/restore-kept.js";
-import { latestRestore, restoreOn, type RestorePhase } from "../../engine/observe/restore-record.js";
-import type { Undoing } from "../../engine/plan/restoration.js";
-import { dataOn } from "../../engine/steps/restore-kept.js";
-import type { World } from "../../world/world.js";
-import type { Survey } from "../run/survey/survey.js";
-import { platformKeeps } from "../../platforms/of-cluster.js";
+import { byHand, quorate } from "../../base/errors/advice.ts";
+import type { Remedy } from "../../base/errors/remedy.ts";
+import { hasClusterFile } from "../../cluster-file/connection.ts";
+import type { MemberSpec, Spec } from "../../cluster-file/spec.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import type { Reachable } from "../../adapters/host/host.ts";
+import { reachableHost } from "../../engine/observe/observation.ts";
+import { readKept, type Kept } from "../../engine/observe/restore-kept.ts";
+import { latestRestore, restoreOn, type RestorePhase } from "../../engine/observe/restore-record.ts";
+import type { Undoing } from "../../engine/plan/restoration.ts";
+import { dataOn } from "../../engine/steps/restore-kept.ts";
+import type { World } from "../../world/world.ts";
+import type { Survey } from "../run/survey/survey.ts";
+import { platformKeeps } from "../../platforms/of-cluster.ts";
 
 interface Changed {
   readonly member: MemberSpec;

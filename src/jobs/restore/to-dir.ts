@@ -1,19 +1,19 @@
 import { resolve } from "node:path";
-import { QuorateError } from "../../base/errors/errors.js";
-import { repeating } from "../../base/errors/advice.js";
-import { inWorkFolder } from "../../base/files/work-folder.js";
-import type { Spec } from "../../cluster-file/spec.js";
-import { asFailure } from "../../data/backup/failure.js";
-import { snapshotContent } from "../../data/backup/snapshot-content.js";
-import { recordRestored } from "../../world/cluster-id.js";
-import type { Context } from "../connect/context.js";
-import { demandOneSource, type SourceChoice } from "../connect/snapshot/source-choice.js";
-import { withUnpacked } from "../connect/snapshot/unpacked.js";
-import { inFileWork, inTransfer, type JobOptions } from "../run/job.js";
-import type { FetchedSnapshot } from "./restore-source.js";
-import { sourceOf } from "./source.js";
-import type { RestoredFolders } from "./to-dir/restored-folders.js";
-import { planFolders, writeFolders, type BackupFolderChoice, type FolderChoice } from "./to-dir/write-directories.js";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { repeating } from "../../base/errors/advice.ts";
+import { inWorkFolder } from "../../base/files/work-folder.ts";
+import type { Spec } from "../../cluster-file/spec.ts";
+import { asFailure } from "../../data/backup/failure.ts";
+import { snapshotContent } from "../../data/backup/snapshot-content.ts";
+import { recordRestored } from "../../world/cluster-id.ts";
+import type { Context } from "../connect/context.ts";
+import { demandOneSource, type SourceChoice } from "../connect/snapshot/source-choice.ts";
+import { withUnpacked } from "../connect/snapshot/unpacked.ts";
+import { inFileWork, inTransfer, type JobOptions } from "../run/job.ts";
+import type { FetchedSnapshot } from "./restore-source.ts";
+import { sourceOf } from "./source.ts";
+import type { RestoredFolders } from "./to-dir/restored-folders.ts";
+import { planFolders, writeFolders, type BackupFolderChoice, type FolderChoice } from "./to-dir/write-directories.ts";
 
 /** By default from the latest proven backup, with all later writes that the backup locations can give. */
 export interface RestoreToFolderOptions extends FolderChoice, SourceChoice, JobOptions {}

@@ -1,13 +1,13 @@
-import { ifQuorateError } from "../../base/errors/errors.js";
-import type { Spec } from "../../cluster-file/spec.js";
-import { refused, type Plan } from "../../engine/plan/plan.js";
-import { settledPlan } from "../run/settled-plan.js";
-import { withWayBack } from "./survey-undo.js";
-import type { World } from "../../world/world.js";
-import { makeChange, type Change } from "../run/change.js";
-import type { ChangeOptions } from "../run/options.js";
-import type { ChangeResult } from "../run/result.js";
-import type { Context } from "../connect/context.js";
+import { ifQuorateError } from "../../base/errors/errors.ts";
+import type { Spec } from "../../cluster-file/spec.ts";
+import { refused, type Plan } from "../../engine/plan/plan.ts";
+import { settledPlan } from "../run/settled-plan.ts";
+import { withWayBack } from "./survey-undo.ts";
+import type { World } from "../../world/world.ts";
+import { makeChange, type Change } from "../run/change.ts";
+import type { ChangeOptions } from "../run/options.ts";
+import type { ChangeResult } from "../run/result.ts";
+import type { Context } from "../connect/context.ts";
 
 const changeOf = (spec: Spec, world: World): Change => ({
   spec,

@@ -1,17 +1,17 @@
 /** Tells another cluster's data from the cluster's own. In doubt it is its own, which lets no former user back in. */
-import { ifEtcdFails } from "../../adapters/etcd/cluster.js";
-import { everyone } from "../../cluster-file/spec.js";
-import { identityInManifest } from "../../data/backup/succession.js";
-import { evidenceOf } from "../../data/lineage/collect.js";
-import { compareRestored } from "../../data/lineage/compare.js";
-import type { DataIdentity } from "../../data/lineage/identity.js";
-import { peerUrlsIn, withKeysIn } from "../../data/salvage/snapshot-origin.js";
-import type { AuthData } from "../../data/salvage/stored-users.js";
-import { servingIn, servingUrl } from "../../engine/observe/observation.js";
-import { latestRestore } from "../../engine/observe/restore-record.js";
-import { identityOfKeys } from "../keys/cluster-past.js";
-import type { AuthSearch } from "./present-auth.js";
-import type { FetchedSnapshot } from "./restore-source.js";
+import { ifEtcdFails } from "../../adapters/etcd/cluster.ts";
+import { everyone } from "../../cluster-file/spec.ts";
+import { identityInManifest } from "../../data/backup/succession.ts";
+import { evidenceOf } from "../../data/lineage/collect.ts";
+import { compareRestored } from "../../data/lineage/compare.ts";
+import type { DataIdentity } from "../../data/lineage/identity.ts";
+import { peerUrlsIn, withKeysIn } from "../../data/salvage/snapshot-origin.ts";
+import type { AuthData } from "../../data/salvage/stored-users.ts";
+import { servingIn, servingUrl } from "../../engine/observe/observation.ts";
+import { latestRestore } from "../../engine/observe/restore-record.ts";
+import { identityOfKeys } from "../keys/cluster-past.ts";
+import type { AuthSearch } from "./present-auth.ts";
+import type { FetchedSnapshot } from "./restore-source.ts";
 
 const deadlineMs = 10_000;
 

@@ -1,14 +1,14 @@
 /** A restore without a cluster file makes a cluster of the members that were found, once the others are gone. */
-import { EtcdError, type Cluster } from "../../adapters/etcd/cluster.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import { again, byHand } from "../../base/errors/advice.js";
-import type { MemberAddresses } from "../../cluster-file/machines.js";
-import { hasSuccessor } from "../../cluster-file/replaced-member.js";
-import { wasFound } from "../../cluster-file/target.js";
-import { endpointAfter, saysNoLeader } from "../../engine/observe/failed-request.js";
-import { healthDeadline } from "../../engine/observe/health.js";
-import { withoutMembersAt } from "../run/without-members.js";
-import type { Context } from "../connect/context.js";
+import { EtcdError, type Cluster } from "../../adapters/etcd/cluster.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { again, byHand } from "../../base/errors/advice.ts";
+import type { MemberAddresses } from "../../cluster-file/machines.ts";
+import { hasSuccessor } from "../../cluster-file/replaced-member.ts";
+import { wasFound } from "../../cluster-file/target.ts";
+import { endpointAfter, saysNoLeader } from "../../engine/observe/failed-request.ts";
+import { healthDeadline } from "../../engine/observe/health.ts";
+import { withoutMembersAt } from "../run/without-members.ts";
+import type { Context } from "../connect/context.ts";
 
 /**
  * A member that has a successor is left out without being named, as one is that a cluster file has moved.

@@ -1,11 +1,11 @@
 /** The library's `apply`. It takes a plan and the survey from which the plan was made. */
-import type { HostObservation } from "../../adapters/host/host.js";
-import type { MemberSpec } from "../../cluster-file/spec.js";
-import { apply, type ApplyOptions, type Report } from "../../engine/apply/apply.js";
-import { reachableHost, type Observation } from "../../engine/observe/observation.js";
-import { allowancesOf } from "../../engine/plan/allowances.js";
-import { isRepair } from "../../engine/plan/plan.js";
-import { expectationOf, planOf, type PlanOptions, type Survey } from "./survey/survey.js";
+import type { HostObservation } from "../../adapters/host/host.ts";
+import type { MemberSpec } from "../../cluster-file/spec.ts";
+import { apply, type ApplyOptions, type Report } from "../../engine/apply/apply.ts";
+import { reachableHost, type Observation } from "../../engine/observe/observation.ts";
+import { allowancesOf } from "../../engine/plan/allowances.ts";
+import { isRepair } from "../../engine/plan/plan.ts";
+import { expectationOf, planOf, type PlanOptions, type Survey } from "./survey/survey.ts";
 
 export interface ApplyPlanOptions
   extends

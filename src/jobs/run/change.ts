@@ -1,35 +1,35 @@
 /** Prepare, decide, ask and apply: what all jobs share that change a cluster. */
-import { hasCode } from "../../adapters/pki/files.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import type { Spec } from "../../cluster-file/spec.js";
-import { replaceClusterFile } from "../../cluster-file/write-file.js";
-import { restOfRepair, withProblemsAfter } from "../../engine/apply/rest-of-repair.js";
-import { settleUsers } from "../../engine/apply/settle-users.js";
-import { problemsLeft } from "../../engine/conformance/problems.js";
-import { proveHealth } from "../../engine/observe/health.js";
-import { goals } from "../../engine/plan/goals/goals.js";
-import { isEmpty, isRepair, refused, type Plan, type Problem } from "../../engine/plan/plan.js";
-import { hasHosts } from "../../world/upkeep-world.js";
-import type { World } from "../../world/world.js";
-import type { Context } from "../connect/context.js";
-import { applyPlan } from "./apply-plan.js";
-import type { Planned } from "./compare-before-adding.js";
-import { obtainConsent, type NameOptions } from "./consent.js";
-import { inPhase, inSurvey, progressOf } from "./job.js";
-import { memberStates } from "./member-states.js";
-import type { ChangeOptions, TrialOptions } from "./options.js";
-import { planAgain } from "./plan-again.js";
-import { tryPlan } from "./preflight/try-plan.js";
-import { preparedOf, unapplied, type Applicable, type Prepared } from "./prepared.js";
-import { hasEnded, type ChangeResult } from "./result.js";
-import { secureReleases } from "./secure-releases.js";
-import { settledPlan } from "./settled-plan.js";
-import { shareRecords } from "./share-records.js";
-import { sideEffectsOf } from "./side-effects.js";
-import type { PlanOptions, Survey } from "./survey/survey.js";
-import { takeOverLostMember } from "./take-over-drill.js";
-import { withUsualRemedies } from "./usual-remedies.js";
-import { checkFile, withFileChecked, type FileCheck } from "./applied/guard-plan.js";
+import { hasCode } from "../../adapters/pki/files.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import type { Spec } from "../../cluster-file/spec.ts";
+import { replaceClusterFile } from "../../cluster-file/write-file.ts";
+import { restOfRepair, withProblemsAfter } from "../../engine/apply/rest-of-repair.ts";
+import { settleUsers } from "../../engine/apply/settle-users.ts";
+import { problemsLeft } from "../../engine/conformance/problems.ts";
+import { proveHealth } from "../../engine/observe/health.ts";
+import { goals } from "../../engine/plan/goals/goals.ts";
+import { isEmpty, isRepair, refused, type Plan, type Problem } from "../../engine/plan/plan.ts";
+import { hasHosts } from "../../world/upkeep-world.ts";
+import type { World } from "../../world/world.ts";
+import type { Context } from "../connect/context.ts";
+import { applyPlan } from "./apply-plan.ts";
+import type { Planned } from "./compare-before-adding.ts";
+import { obtainConsent, type NameOptions } from "./consent.ts";
+import { inPhase, inSurvey, progressOf } from "./job.ts";
+import { memberStates } from "./member-states.ts";
+import type { ChangeOptions, TrialOptions } from "./options.ts";
+import { planAgain } from "./plan-again.ts";
+import { tryPlan } from "./preflight/try-plan.ts";
+import { preparedOf, unapplied, type Applicable, type Prepared } from "./prepared.ts";
+import { hasEnded, type ChangeResult } from "./result.ts";
+import { secureReleases } from "./secure-releases.ts";
+import { settledPlan } from "./settled-plan.ts";
+import { shareRecords } from "./share-records.ts";
+import { sideEffectsOf } from "./side-effects.ts";
+import type { PlanOptions, Survey } from "./survey/survey.ts";
+import { takeOverLostMember } from "./take-over-drill.ts";
+import { withUsualRemedies } from "./usual-remedies.ts";
+import { checkFile, withFileChecked, type FileCheck } from "./applied/guard-plan.ts";
 
 /** One change of one cluster. */
 export interface Change {
@@ -125,7 +125,7 @@ export async function prepare(
       if (rewrite !== undefined && rewrite !== written) await replaceClusterFile(spec.file, rewrite);
       const { addedUsers } = survey;
       if (addedUsers !== undefined && goals[plan.goal].fulfilsFile === true && context.isAppliedFile !== true) {
-        const { writeUsers } = await import("./users-in-file.js");
+        const { writeUsers } = await import("./users-in-file.ts");
         // A file that cannot be written loses nothing, since the next survey finds the same users.
         file = (await writeUsers(context, spec, addedUsers).catch(ifReadOnly)) ?? file;
       }

@@ -1,7 +1,7 @@
 /** Checks of a job's options against the cluster file. Their messages name the flags of the command line. */
-import { byHand, quorate } from "../../base/errors/advice.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import type { Spec } from "../../cluster-file/spec.js";
+import { byHand, quorate } from "../../base/errors/advice.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import type { Spec } from "../../cluster-file/spec.ts";
 
 /** @param where the option that names them, such as "--member" @throws QuorateError E_USAGE for an unknown member */
 export function demandMembers({ members }: Spec, named: readonly string[], where?: string): void {

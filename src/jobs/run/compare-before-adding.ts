@@ -1,11 +1,11 @@
 /** A new member copies the leader's database. A wrong value in it would then have a majority. */
-import { equal } from "../../engine/observe/facts.js";
-import { compareHashes } from "../../engine/observe/hashes.js";
-import { endpointsIn } from "../../engine/observe/observation.js";
-import { isVoter } from "../../engine/observe/quorum.js";
-import { refused, type Plan } from "../../engine/plan/plan.js";
-import type { World } from "../../world/world.js";
-import { planOf, type PlanOptions, type Survey } from "./survey/survey.js";
+import { equal } from "../../engine/observe/facts.ts";
+import { compareHashes } from "../../engine/observe/hashes.ts";
+import { endpointsIn } from "../../engine/observe/observation.ts";
+import { isVoter } from "../../engine/observe/quorum.ts";
+import { refused, type Plan } from "../../engine/plan/plan.ts";
+import type { World } from "../../world/world.ts";
+import { planOf, type PlanOptions, type Survey } from "./survey/survey.ts";
 
 export interface Planned {
   readonly surveyed: Survey;

@@ -1,6 +1,6 @@
 /** Consent to a change. Without `confirm`, the call itself is the consent, as `--yes` is on the command line. */
-import { QuorateError } from "../../base/errors/errors.js";
-import type { Plan } from "../../engine/plan/plan.js";
+import { QuorateError } from "../../base/errors/errors.ts";
+import type { Plan } from "../../engine/plan/plan.ts";
 
 export interface Question {
   readonly cluster: string;

@@ -1,7 +1,7 @@
 /** Only the survey shows whether a repair continues a run that has fenced its members. */
-import { invariant } from "../../base/errors/errors.js";
-import type { HostSite } from "../../world/upkeep-world.js";
-import type { Context, WorldNeeds } from "../connect/context.js";
+import { invariant } from "../../base/errors/errors.ts";
+import type { HostSite } from "../../world/upkeep-world.ts";
+import type { Context, WorldNeeds } from "../connect/context.ts";
 
 /** What `work` returns when it has to reach members behind the fence, and its world cannot. */
 export const needsFence: unique symbol = Symbol("the members are behind the fence");

@@ -1,7 +1,7 @@
 /** What all jobs that take a while share: events and a signal. */
-import type { Spec } from "../../cluster-file/spec.js";
-import type { Transfer } from "../../data/backup/fetch.js";
-import type { JobEvent, Phase } from "../events.js";
+import type { Spec } from "../../cluster-file/spec.ts";
+import type { Transfer } from "../../data/backup/fetch.ts";
+import type { JobEvent, Phase } from "../events.ts";
 
 export interface JobOptions {
   /** Throwing at "planned" ends the job before any change. A returned promise is awaited only at "keys-compared". */

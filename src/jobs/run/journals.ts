@@ -1,13 +1,13 @@
 /** The journals of runs, from the operator's records or from the hosts. */
-import type { HostObservation } from "../../adapters/host/host.js";
-import type { MemberSpec, Spec } from "../../cluster-file/spec.js";
-import type { RunEvent } from "../../engine/apply/events.js";
-import { parseJournal } from "../../engine/apply/journal.js";
-import { textOn } from "../../engine/observe/observation.js";
-import { journalPath, runsIndex } from "../../engine/observe/question.js";
-import { goals } from "../../engine/plan/goals/goals.js";
-import type { World } from "../../world/world.js";
-import { demandOneHost, observeHosts } from "./survey/observe-hosts.js";
+import type { HostObservation } from "../../adapters/host/host.ts";
+import type { MemberSpec, Spec } from "../../cluster-file/spec.ts";
+import type { RunEvent } from "../../engine/apply/events.ts";
+import { parseJournal } from "../../engine/apply/journal.ts";
+import { textOn } from "../../engine/observe/observation.ts";
+import { journalPath, runsIndex } from "../../engine/observe/question.ts";
+import { goals } from "../../engine/plan/goals/goals.ts";
+import type { World } from "../../world/world.ts";
+import { demandOneHost, observeHosts } from "./survey/observe-hosts.ts";
 
 /** Name of a run → text of its journal: one event per line, as JSON. */
 export type Journals = ReadonlyMap<string, string>;

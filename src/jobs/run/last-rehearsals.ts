@@ -1,8 +1,8 @@
 /** The last rehearsals of a cluster, for the reports that show them beside other things. */
-import { recordsOf } from "../../adapters/records/healing.js";
-import type { LastRehearsals } from "../../adapters/records/rehearsal.js";
-import { readRehearsals } from "../../adapters/records/rehearsals.js";
-import type { Connection } from "../../cluster-file/connection.js";
+import { recordsOf } from "../../adapters/records/healing.ts";
+import type { LastRehearsals } from "../../adapters/records/rehearsal.ts";
+import { readRehearsals } from "../../adapters/records/rehearsals.ts";
+import type { Connection } from "../../cluster-file/connection.ts";
 
 /**
  * Never rejects: a damaged record must not hide the backups.

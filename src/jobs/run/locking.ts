@@ -1,10 +1,10 @@
 /** The cluster's lock: its holder, taking it over, and holding it. */
 import { randomUUID } from "node:crypto";
-import { holderOf, isWriteFailure, takeLock } from "../../engine/apply/lock.js";
-import type { LockHolder } from "../../adapters/host/host.js";
-import type { Spec } from "../../cluster-file/spec.js";
-import type { World } from "../../world/world.js";
-import { demandOneHost, observeHosts } from "./survey/observe-hosts.js";
+import { holderOf, isWriteFailure, takeLock } from "../../engine/apply/lock.ts";
+import type { LockHolder } from "../../adapters/host/host.ts";
+import type { Spec } from "../../cluster-file/spec.ts";
+import type { World } from "../../world/world.ts";
+import { demandOneHost, observeHosts } from "./survey/observe-hosts.ts";
 
 export interface HeldLock {
   readonly member: string;

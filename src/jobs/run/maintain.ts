@@ -1,23 +1,23 @@
 /** The jobs whose plans only send requests to etcd. They work with a cluster file, and with a connection alone. */
-import { specBehind, type Connection } from "../../cluster-file/connection.js";
-import type { Plan } from "../../engine/plan/plan.js";
-import { withProvenVoters } from "../../engine/plan/stalled-voters.js";
-import { withAdviceFor } from "../../platforms/of-cluster.js";
-import { openUpkeep } from "../../world/open-upkeep.js";
-import type { HostSite, Site, UpkeepWorld } from "../../world/upkeep-world.js";
-import type { KeyWriter } from "../../world/world.js";
-import type { Context } from "../connect/context.js";
-import { readDisks } from "../connect/machines/read-disks.js";
-import { applyPlan } from "./apply-plan.js";
-import { carryOut, makeChange, type Change } from "./change.js";
-import type { ChangeOptions } from "./options.js";
-import { planAgain } from "./plan-again.js";
-import { applyListed, planListed, type UpkeepPlanning } from "./plan-listed.js";
-import { preparedOf, type Prepared } from "./prepared.js";
-import type { ChangeResult } from "./result.js";
-import { untilSettled } from "./settled-plan.js";
-import { surveyListed } from "./survey/survey-listed.js";
-import type { Survey } from "./survey/survey.js";
+import { specBehind, type Connection } from "../../cluster-file/connection.ts";
+import type { Plan } from "../../engine/plan/plan.ts";
+import { withProvenVoters } from "../../engine/plan/stalled-voters.ts";
+import { withAdviceFor } from "../../platforms/of-cluster.ts";
+import { openUpkeep } from "../../world/open-upkeep.ts";
+import type { HostSite, Site, UpkeepWorld } from "../../world/upkeep-world.ts";
+import type { KeyWriter } from "../../world/world.ts";
+import type { Context } from "../connect/context.ts";
+import { readDisks } from "../connect/machines/read-disks.ts";
+import { applyPlan } from "./apply-plan.ts";
+import { carryOut, makeChange, type Change } from "./change.ts";
+import type { ChangeOptions } from "./options.ts";
+import { planAgain } from "./plan-again.ts";
+import { applyListed, planListed, type UpkeepPlanning } from "./plan-listed.ts";
+import { preparedOf, type Prepared } from "./prepared.ts";
+import type { ChangeResult } from "./result.ts";
+import { untilSettled } from "./settled-plan.ts";
+import { surveyListed } from "./survey/survey-listed.ts";
+import type { Survey } from "./survey/survey.ts";
 
 export interface Maintenance<More extends object = object> {
   readonly planning: UpkeepPlanning;

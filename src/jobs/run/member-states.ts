@@ -1,9 +1,9 @@
 /** How each member is left, by a new observation. */
-import { QuorateError } from "../../base/errors/errors.js";
-import { factsOf } from "../../engine/observe/facts-of.js";
-import type { MemberFacts } from "../../engine/observe/facts.js";
-import { observe } from "../../engine/observe/observe.js";
-import type { HostSite } from "../../world/upkeep-world.js";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { factsOf } from "../../engine/observe/facts-of.ts";
+import type { MemberFacts } from "../../engine/observe/facts.ts";
+import { observe } from "../../engine/observe/observe.ts";
+import type { HostSite } from "../../world/upkeep-world.ts";
 
 export interface MemberState {
   readonly name: string;

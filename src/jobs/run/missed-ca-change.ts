@@ -1,13 +1,13 @@
 /** What a machine is told whose records are from before another machine's change of the CA. */
-import type { CaChange } from "../../adapters/records/shared/shared-records.js";
-import { byHand, quorate, withBlank } from "../../base/errors/advice.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import { quorateText } from "../../base/errors/instructions.js";
-import type { Remedy } from "../../base/errors/remedy.js";
-import type { Spec } from "../../cluster-file/spec.js";
-import type { RecordsSite } from "../../engine/apply/exchange-records.js";
-import type { Problem } from "../../engine/plan/plan.js";
-import { adviceFor } from "../../platforms/of-cluster.js";
+import type { CaChange } from "../../adapters/records/shared/shared-records.ts";
+import { byHand, quorate, withBlank } from "../../base/errors/advice.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { quorateText } from "../../base/errors/instructions.ts";
+import type { Remedy } from "../../base/errors/remedy.ts";
+import type { Spec } from "../../cluster-file/spec.ts";
+import type { RecordsSite } from "../../engine/apply/exchange-records.ts";
+import type { Problem } from "../../engine/plan/plan.ts";
+import { adviceFor } from "../../platforms/of-cluster.ts";
 
 const textOf = ({ operator, machine, at }: CaChange): string =>
   `${operator} on ${machine} changed the CA at ${at}, and this machine has only the old one`;

@@ -1,11 +1,11 @@
 /** The options that the jobs share which change a cluster. */
-import type { Spec } from "../../cluster-file/spec.js";
-import type { PlanOptions } from "./survey/survey.js";
-import { demandMembers, demandPrompts } from "./check-options.js";
-import type { ConsentOptions } from "./consent.js";
-import type { JobOptions } from "./job.js";
-import type { ClientChoices } from "../../engine/plan/clients/scene.js";
-import type { RevertOptions } from "./applied/compare-file.js";
+import type { Spec } from "../../cluster-file/spec.ts";
+import type { PlanOptions } from "./survey/survey.ts";
+import { demandMembers, demandPrompts } from "./check-options.ts";
+import type { ConsentOptions } from "./consent.ts";
+import type { JobOptions } from "./job.ts";
+import type { ClientChoices } from "../../engine/plan/clients/scene.ts";
+import type { RevertOptions } from "./applied/compare-file.ts";
 
 export interface ChangeOptions extends JobOptions, ConsentOptions, RevertOptions {
   /** Only plan. */

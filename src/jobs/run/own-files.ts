@@ -1,7 +1,7 @@
 /** An export replaces only the files that an earlier export wrote. */
 import { readFile } from "node:fs/promises";
-import { QuorateError } from "../../base/errors/errors.js";
-import { ifThere } from "../../base/files/if-there.js";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { ifThere } from "../../base/files/if-there.ts";
 
 /** @returns whether the file exists @throws QuorateError E_EXPORT when it is not quorate's */
 export async function demandOwn(path: string, isOwn: (text: string) => boolean): Promise<boolean> {

@@ -1,6 +1,6 @@
 /** Plan again if the cluster changes before the plan is applied, for example because another member leads. */
-import { QuorateError } from "../../base/errors/errors.js";
-import type { ChangeOptions } from "./options.js";
+import { QuorateError } from "../../base/errors/errors.ts";
+import type { ChangeOptions } from "./options.ts";
 
 /** Number of attempts; a cluster that changes each time is an error. */
 const mostPlans = 3;

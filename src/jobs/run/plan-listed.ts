@@ -1,21 +1,21 @@
 /** Plans and applies maintenance from a survey of endpoints, with the goals and the executor that a cluster file has. */
-import type { Connection } from "../../cluster-file/connection.js";
-import { apply, type ApplyOptions, type Report } from "../../engine/apply/apply.js";
-import type { Expectation } from "../../engine/conformance/expectation.js";
-import { deviationsFrom } from "../../engine/conformance/judge.js";
-import { problemsOf } from "../../engine/conformance/problems.js";
-import { listedFacts } from "../../engine/observe/listed-facts.js";
-import type { ListedObservation } from "../../engine/observe/observation.js";
-import { simulate } from "../../engine/plan/converge.js";
-import { upkeepGoals, type UpkeepGoal } from "../../engine/plan/goals/upkeep-goals.js";
-import { unknownsOf } from "../../engine/plan/hazards/endpoints.js";
-import { isEmpty, refused, type Plan } from "../../engine/plan/plan.js";
-import type { PlanRequest } from "../../engine/plan/request.js";
-import { stalledVoters } from "../../engine/plan/stalled-voters.js";
-import { withUpkeep } from "../../engine/plan/upkeep.js";
-import { usualAdvice } from "../../platforms/of-cluster.js";
-import type { UpkeepWorld } from "../../world/upkeep-world.js";
-import type { PlanOptions, Survey } from "./survey/survey.js";
+import type { Connection } from "../../cluster-file/connection.ts";
+import { apply, type ApplyOptions, type Report } from "../../engine/apply/apply.ts";
+import type { Expectation } from "../../engine/conformance/expectation.ts";
+import { deviationsFrom } from "../../engine/conformance/judge.ts";
+import { problemsOf } from "../../engine/conformance/problems.ts";
+import { listedFacts } from "../../engine/observe/listed-facts.ts";
+import type { ListedObservation } from "../../engine/observe/observation.ts";
+import { simulate } from "../../engine/plan/converge.ts";
+import { upkeepGoals, type UpkeepGoal } from "../../engine/plan/goals/upkeep-goals.ts";
+import { unknownsOf } from "../../engine/plan/hazards/endpoints.ts";
+import { isEmpty, refused, type Plan } from "../../engine/plan/plan.ts";
+import type { PlanRequest } from "../../engine/plan/request.ts";
+import { stalledVoters } from "../../engine/plan/stalled-voters.ts";
+import { withUpkeep } from "../../engine/plan/upkeep.ts";
+import { usualAdvice } from "../../platforms/of-cluster.ts";
+import type { UpkeepWorld } from "../../world/upkeep-world.ts";
+import type { PlanOptions, Survey } from "./survey/survey.ts";
 
 export interface UpkeepPlanning extends Pick<PlanOptions, "downtime"> {
   readonly goal: UpkeepGoal;

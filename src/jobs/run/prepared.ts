@@ -1,11 +1,11 @@
 /** What `prepare` gives for every job that changes a cluster. Until it is applied, the cluster is as it was. */
-import type { ApplyOptions, Report } from "../../engine/apply/apply.js";
-import { isEmpty, refused, type Plan } from "../../engine/plan/plan.js";
-import type { Site } from "../../world/upkeep-world.js";
-import type { Question } from "./consent.js";
-import type { TrialResults } from "./preflight/trial.js";
-import type { ChangeResult } from "./result.js";
-import type { Survey } from "./survey/survey.js";
+import type { ApplyOptions, Report } from "../../engine/apply/apply.ts";
+import { isEmpty, refused, type Plan } from "../../engine/plan/plan.ts";
+import type { Site } from "../../world/upkeep-world.ts";
+import type { Question } from "./consent.ts";
+import type { TrialResults } from "./preflight/trial.ts";
+import type { ChangeResult } from "./result.ts";
+import type { Survey } from "./survey/survey.ts";
 
 interface Found {
   readonly plan: Plan;

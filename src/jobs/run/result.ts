@@ -1,14 +1,14 @@
 /** How a job that changes a cluster has ended. */
-import { byHand, quorate, repeating } from "../../base/errors/advice.js";
-import { QuorateError, type ErrorCode } from "../../base/errors/errors.js";
-import type { Instructions } from "../../base/errors/remedy.js";
-import { generally } from "../../base/errors/instructions.js";
-import type { Report } from "../../engine/apply/apply.js";
-import type { Outcome } from "../../engine/apply/events.js";
-import type { Health } from "../../engine/observe/health.js";
-import type { Plan, Problem } from "../../engine/plan/plan.js";
-import type { MemberState } from "./member-states.js";
-import type { Survey } from "./survey/survey.js";
+import { byHand, quorate, repeating } from "../../base/errors/advice.ts";
+import { QuorateError, type ErrorCode } from "../../base/errors/errors.ts";
+import type { Instructions } from "../../base/errors/remedy.ts";
+import { generally } from "../../base/errors/instructions.ts";
+import type { Report } from "../../engine/apply/apply.ts";
+import type { Outcome } from "../../engine/apply/events.ts";
+import type { Health } from "../../engine/observe/health.ts";
+import type { Plan, Problem } from "../../engine/plan/plan.ts";
+import type { MemberState } from "./member-states.ts";
+import type { Survey } from "./survey/survey.ts";
 
 export interface ChangeResult {
   /** "done" also when there was nothing to do. "degraded": done in part. "planned": a dry run found work. */

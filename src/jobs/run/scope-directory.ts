@@ -1,10 +1,10 @@
 /** Where the files of one of Patroni's scopes are written, so that they replace those of no other scope. */
 import { readFile } from "node:fs/promises";
 import { join, resolve } from "node:path";
-import type { ExportRecord } from "../../adapters/records/ledger.js";
-import { hasNotice } from "../../base/files/notice.js";
-import { clientKinds } from "../../cluster-file/clients/every-kind.js";
-import type { Spec } from "../../cluster-file/spec.js";
+import type { ExportRecord } from "../../adapters/records/ledger.ts";
+import { hasNotice } from "../../base/files/notice.ts";
+import { clientKinds } from "../../cluster-file/clients/every-kind.ts";
+import type { Spec } from "../../cluster-file/spec.ts";
 
 /** An export for Patroni. One without a scope counts as a scope of its own, since its files are in use too. */
 export type Scoped = Pick<ExportRecord, "scope">;

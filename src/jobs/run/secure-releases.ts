@@ -1,20 +1,20 @@
 /** Finds the programs that a plan installs, so that no run misses them after it has restarted or emptied a member. */
 import { posix } from "node:path";
-import type { Host, HostQuestion, PathStat, Reachable } from "../../adapters/host/host.js";
-import type { OwnProgram, Release } from "../../adapters/release/release.js";
-import { QuorateError, type ErrorCode } from "../../base/errors/errors.js";
-import { lineOf } from "../../base/versions/versions.js";
-import { chosenRelease } from "../../cluster-file/connection-backup.js";
-import { memberNamed, type Spec } from "../../cluster-file/spec.js";
-import { asFailure } from "../../data/backup/failure.js";
-import { reachableHost } from "../../engine/observe/observation.js";
-import { questionAbout } from "../../engine/observe/question.js";
-import { refuse, refused, type Plan, type Problem } from "../../engine/plan/plan.js";
-import type { InstallRelease } from "../../engine/steps/install-release.js";
-import { kindOf } from "../../engine/steps/kinds.js";
-import type { World } from "../../world/world.js";
-import type { Planned } from "./compare-before-adding.js";
-import type { Survey } from "./survey/survey.js";
+import type { Host, HostQuestion, PathStat, Reachable } from "../../adapters/host/host.ts";
+import type { OwnProgram, Release } from "../../adapters/release/release.ts";
+import { QuorateError, type ErrorCode } from "../../base/errors/errors.ts";
+import { lineOf } from "../../base/versions/versions.ts";
+import { chosenRelease } from "../../cluster-file/connection-backup.ts";
+import { memberNamed, type Spec } from "../../cluster-file/spec.ts";
+import { asFailure } from "../../data/backup/failure.ts";
+import { reachableHost } from "../../engine/observe/observation.ts";
+import { questionAbout } from "../../engine/observe/question.ts";
+import { refuse, refused, type Plan, type Problem } from "../../engine/plan/plan.ts";
+import type { InstallRelease } from "../../engine/steps/install-release.ts";
+import { kindOf } from "../../engine/steps/kinds.ts";
+import type { World } from "../../world/world.ts";
+import type { Planned } from "./compare-before-adding.ts";
+import type { Survey } from "./survey/survey.ts";
 
 type Progress = Parameters<Release["fetch"]>[2];
 

@@ -1,14 +1,14 @@
 /** Survey and plan, and repeat that while the problems may end within seconds. */
-import type { Clock } from "../../base/time/clock.js";
-import { parseJournal } from "../../engine/apply/journal.js";
-import type { Ledger } from "../../adapters/records/ledger.js";
-import { isTransient, type Plan } from "../../engine/plan/plan.js";
-import type { Spec } from "../../cluster-file/spec.js";
-import type { HostSite } from "../../world/upkeep-world.js";
-import type { World } from "../../world/world.js";
-import { planComparing, type Planned } from "./compare-before-adding.js";
-import { survey, type PlanOptions, type Survey } from "./survey/survey.js";
-import { withNamesResolved } from "./survey/resolve-names.js";
+import type { Clock } from "../../base/time/clock.ts";
+import { parseJournal } from "../../engine/apply/journal.ts";
+import type { Ledger } from "../../adapters/records/ledger.ts";
+import { isTransient, type Plan } from "../../engine/plan/plan.ts";
+import type { Spec } from "../../cluster-file/spec.ts";
+import type { HostSite } from "../../world/upkeep-world.ts";
+import type { World } from "../../world/world.ts";
+import { planComparing, type Planned } from "./compare-before-adding.ts";
+import { survey, type PlanOptions, type Survey } from "./survey/survey.ts";
+import { withNamesResolved } from "./survey/resolve-names.ts";
 
 /** How long a plan is made anew. The first of the two limits ends it. */
 export interface Patience {

@@ -1,20 +1,20 @@
 /** Changes of the records that need no plan, and their way to the hosts. */
 import { randomUUID } from "node:crypto";
-import { withHostClocks } from "../../adapters/pki/host-clocks.js";
-import { recordAccess } from "../../adapters/records/shared/cache.js";
-import { watchIssuing } from "../../adapters/records/shared/note-issued.js";
-import type { AccessEntry } from "../../adapters/records/shared/shared-records.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import { quorateText } from "../../base/errors/instructions.js";
-import { sharesRecords } from "../../cluster-file/local-cluster.js";
-import type { Spec } from "../../cluster-file/spec.js";
-import { pullRecords, pushRecords } from "../../engine/apply/exchange-records.js";
-import { holderOf, takeLock } from "../../engine/apply/lock.js";
-import { actorOf } from "../../world/actor.js";
-import type { HostSite } from "../../world/upkeep-world.js";
-import type { Context } from "../connect/context.js";
-import { whileLocked } from "./locking.js";
-import { demandPresentCa } from "./missed-ca-change.js";
+import { withHostClocks } from "../../adapters/pki/host-clocks.ts";
+import { recordAccess } from "../../adapters/records/shared/cache.ts";
+import { watchIssuing } from "../../adapters/records/shared/note-issued.ts";
+import type { AccessEntry } from "../../adapters/records/shared/shared-records.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { quorateText } from "../../base/errors/instructions.ts";
+import { sharesRecords } from "../../cluster-file/local-cluster.ts";
+import type { Spec } from "../../cluster-file/spec.ts";
+import { pullRecords, pushRecords } from "../../engine/apply/exchange-records.ts";
+import { holderOf, takeLock } from "../../engine/apply/lock.ts";
+import { actorOf } from "../../world/actor.ts";
+import type { HostSite } from "../../world/upkeep-world.ts";
+import type { Context } from "../connect/context.ts";
+import { whileLocked } from "./locking.ts";
+import { demandPresentCa } from "./missed-ca-change.ts";
 
 export type AccessNote = Omit<AccessEntry, "at" | "operator" | "machine">;
 

@@ -1,15 +1,15 @@
 /** What a run leaves behind in pods: one that gets no clients yet, or one with another image than its owner wrote. */
-import type { ContainerState } from "../../adapters/host/host.js";
-import { byHand, command } from "../../base/errors/advice.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import type { Connection } from "../../cluster-file/connection.js";
-import { asFailure } from "../../data/backup/failure.js";
-import { startsMember } from "../../engine/plan/hazards/stop-effects.js";
-import type { Plan, Problem } from "../../engine/plan/plan.js";
-import { adviceFor, siteOfCluster } from "../../platforms/of-cluster.js";
-import { contextOf } from "../../platforms/statefulset/pods.js";
-import type { World } from "../../world/world.js";
-import type { ChangeResult } from "./result.js";
+import type { ContainerState } from "../../adapters/host/host.ts";
+import { byHand, command } from "../../base/errors/advice.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import type { Connection } from "../../cluster-file/connection.ts";
+import { asFailure } from "../../data/backup/failure.ts";
+import { startsMember } from "../../engine/plan/hazards/stop-effects.ts";
+import type { Plan, Problem } from "../../engine/plan/plan.ts";
+import { adviceFor, siteOfCluster } from "../../platforms/of-cluster.ts";
+import { contextOf } from "../../platforms/statefulset/pods.ts";
+import type { World } from "../../world/world.ts";
+import type { ChangeResult } from "./result.ts";
 
 /** One period of a probe with Kubernetes' defaults, which has passed before anybody has read a warning. */
 const usualSeconds = 10;

@@ -2,14 +2,14 @@
  * After a drill was killed, the host of its lost member still waits to put that member back. In the middle of another
  * repair, that would start the old data in place of the new member.
  */
-import type { DrillReport } from "../../adapters/records/drill-report.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import { asFailure } from "../../data/backup/failure.js";
-import type { Plan } from "../../engine/plan/plan.js";
-import { kindOf, type Step } from "../../engine/steps/kinds.js";
-import { affectsMember } from "../../engine/steps/step.js";
-import type { HostSite } from "../../world/upkeep-world.js";
-import { whileLocked } from "./locking.js";
+import type { DrillReport } from "../../adapters/records/drill-report.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { asFailure } from "../../data/backup/failure.ts";
+import type { Plan } from "../../engine/plan/plan.ts";
+import { kindOf, type Step } from "../../engine/steps/kinds.ts";
+import { affectsMember } from "../../engine/steps/step.ts";
+import type { HostSite } from "../../world/upkeep-world.ts";
+import { whileLocked } from "./locking.ts";
 
 /** Far longer than a drill and its host's wait. Asking the host can cost a privileged helper. */
 const mayWaitForMs = 86_400_000;

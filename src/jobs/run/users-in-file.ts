@@ -1,10 +1,10 @@
 /** Adds users and roles to the cluster file, so that every later `up` and restore has them. */
-import { readFileText } from "../../cluster-file/load.js";
-import type { Spec } from "../../cluster-file/spec.js";
-import { textWithUsers } from "../../cluster-file/text/added-users.js";
-import type { UserAddition } from "../../cluster-file/user-addition.js";
-import type { Context } from "../connect/context.js";
-import { replaceClusterFile } from "../../cluster-file/write-file.js";
+import { readFileText } from "../../cluster-file/load.ts";
+import type { Spec } from "../../cluster-file/spec.ts";
+import { textWithUsers } from "../../cluster-file/text/added-users.ts";
+import type { UserAddition } from "../../cluster-file/user-addition.ts";
+import type { Context } from "../connect/context.ts";
+import { replaceClusterFile } from "../../cluster-file/write-file.ts";
 
 /** @returns the text of the file with these users; undefined when quorate cannot edit its section `auth` */
 export function fileWithUsers(context: Context, spec: Spec, additions: readonly UserAddition[]): string | undefined {

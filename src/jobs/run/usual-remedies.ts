@@ -1,9 +1,9 @@
 /** Code that prints the catalogue's advice for a problem does not know the flags that have named the cluster. */
-import type { Connection } from "../../cluster-file/connection.js";
-import type { Plan } from "../../engine/plan/plan.js";
-import { usualAdvice } from "../../platforms/of-cluster.js";
-import type { Remedy } from "../../base/errors/remedy.js";
-import { catalogue } from "../../base/errors/catalogue.js";
+import type { Connection } from "../../cluster-file/connection.ts";
+import type { Plan } from "../../engine/plan/plan.ts";
+import { usualAdvice } from "../../platforms/of-cluster.ts";
+import type { Remedy } from "../../base/errors/remedy.ts";
+import { catalogue } from "../../base/errors/catalogue.ts";
 
 function dependsOnCluster(remedy: Remedy): boolean {
   if (remedy.access !== undefined || (remedy.kind !== "by-hand" && remedy.kind !== "repeat")) return true;

@@ -1,5 +1,5 @@
-import type { Connection } from "../../cluster-file/connection.js";
-import type { Context } from "../connect/context.js";
+import type { Connection } from "../../cluster-file/connection.ts";
+import type { Context } from "../connect/context.ts";
 
 /** A context reads its members once. The one that is returned lacks those without a place at these peer URLs. */
 export function withoutMembersAt(context: Context, urls: readonly string[]): Context {

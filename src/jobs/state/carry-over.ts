@@ -2,13 +2,13 @@
 import { constants } from "node:fs";
 import { copyFile, link, lstat, mkdir, readdir, readlink, symlink } from "node:fs/promises";
 import { dirname, join, relative } from "node:path";
-import { keepCurrentPasswords } from "../../adapters/pki/user-passwords.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import { temporaryNames } from "../../base/files/durable-file.js";
-import { ifThere } from "../../base/files/if-there.js";
-import { backupOf, defaultVault } from "../../cluster-file/backup-spec.js";
-import type { Spec } from "../../cluster-file/spec.js";
-import { adoptSigningKey } from "../../data/backup/signing-key.js";
+import { keepCurrentPasswords } from "../../adapters/pki/user-passwords.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { temporaryNames } from "../../base/files/durable-file.ts";
+import { ifThere } from "../../base/files/if-there.ts";
+import { backupOf, defaultVault } from "../../cluster-file/backup-spec.ts";
+import type { Spec } from "../../cluster-file/spec.ts";
+import { adoptSigningKey } from "../../data/backup/signing-key.ts";
 
 /** The backup locations that lie in the records, relative to them. */
 export const vaultsInRecords = (spec: Spec): string[] =>

@@ -1,27 +1,27 @@
 /** Export an operator's records of one cluster as one encrypted file. */
 import { readdir, readFile, readlink, rm, stat } from "node:fs/promises";
 import { dirname, join, posix, relative } from "node:path";
-import { replaceFile, temporaryName, temporaryNames, writeNew } from "../../base/files/durable-file.js";
-import { ignoreFileInGit } from "../../base/files/git-ignore.js";
-import { ifThere } from "../../base/files/if-there.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import { defaultVault } from "../../cluster-file/backup-spec.js";
-import type { Spec } from "../../cluster-file/spec.js";
-import { platformKeeps } from "../../platforms/of-cluster.js";
-import { pkiFolder } from "../../adapters/pki/files.js";
-import { removeStrayKeys } from "../../adapters/pki/stray-keys.js";
-import { bundleText, type RecordsEntry } from "../../adapters/records/bundle.js";
-import { isCaKey, withoutCaKeys } from "../../adapters/records/ca-keys.js";
-import { entriesWithoutHashes } from "../../adapters/records/exported-entries.js";
-import { personalEntries } from "../../adapters/records/personal-entries.js";
-import { encrypterFor, seal, type Lock } from "../../adapters/records/seal.js";
-import type { AuthorityOptions } from "../../adapters/pki/ca.js";
-import { actorOf } from "../../world/actor.js";
-import type { Context } from "../connect/context.js";
-import { withCurrentFile } from "../run/applied/applied-values.js";
-import type { AccessNote } from "../run/share-records.js";
-import { vaultsInRecords } from "./carry-over.js";
-import { demandPersonalCertificates, personalParts, type PersonalCertificate } from "./personal-export.js";
+import { replaceFile, temporaryName, temporaryNames, writeNew } from "../../base/files/durable-file.ts";
+import { ignoreFileInGit } from "../../base/files/git-ignore.ts";
+import { ifThere } from "../../base/files/if-there.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { defaultVault } from "../../cluster-file/backup-spec.ts";
+import type { Spec } from "../../cluster-file/spec.ts";
+import { platformKeeps } from "../../platforms/of-cluster.ts";
+import { pkiFolder } from "../../adapters/pki/files.ts";
+import { removeStrayKeys } from "../../adapters/pki/stray-keys.ts";
+import { bundleText, type RecordsEntry } from "../../adapters/records/bundle.ts";
+import { isCaKey, withoutCaKeys } from "../../adapters/records/ca-keys.ts";
+import { entriesWithoutHashes } from "../../adapters/records/exported-entries.ts";
+import { personalEntries } from "../../adapters/records/personal-entries.ts";
+import { encrypterFor, seal, type Lock } from "../../adapters/records/seal.ts";
+import type { AuthorityOptions } from "../../adapters/pki/ca.ts";
+import { actorOf } from "../../world/actor.ts";
+import type { Context } from "../connect/context.ts";
+import { withCurrentFile } from "../run/applied/applied-values.ts";
+import type { AccessNote } from "../run/share-records.ts";
+import { vaultsInRecords } from "./carry-over.ts";
+import { demandPersonalCertificates, personalParts, type PersonalCertificate } from "./personal-export.ts";
 
 export interface ExportOptions extends Pick<AuthorityOptions, "passphrase" | "warn"> {
   readonly lock: Lock;

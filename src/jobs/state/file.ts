@@ -1,12 +1,12 @@
 /** `quorate state file`: the cluster file that was applied last, by any operator. */
-import type { AppliedFile } from "../../adapters/records/applied-file.js";
-import { byHand, quorate } from "../../base/errors/advice.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import { withCurrentRecords } from "../../engine/apply/exchange-records.js";
-import { observe } from "../../engine/observe/observe.js";
-import type { Context } from "../connect/context.js";
-import { latestApplied } from "../run/applied/compare-file.js";
-import { appliedByJournals } from "../run/applied/from-journals.js";
+import type { AppliedFile } from "../../adapters/records/applied-file.ts";
+import { byHand, quorate } from "../../base/errors/advice.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { withCurrentRecords } from "../../engine/apply/exchange-records.ts";
+import { observe } from "../../engine/observe/observe.ts";
+import type { Context } from "../connect/context.ts";
+import { latestApplied } from "../run/applied/compare-file.ts";
+import { appliedByJournals } from "../run/applied/from-journals.ts";
 
 export interface LastApplied extends Pick<AppliedFile, "text" | "at" | "operator" | "machine"> {
   /** false: it comes from a copy on the hosts that does not count, so root on one host could have written it. */

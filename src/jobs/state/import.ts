@@ -2,19 +2,19 @@
 import { existsSync } from "node:fs";
 import { lstat, mkdir, readdir, rename, rm, symlink } from "node:fs/promises";
 import { dirname, join } from "node:path";
-import { makeRecordsFolder, replaceFile, syncFolder, temporaryName, writeNew } from "../../base/files/durable-file.js";
-import { ifThere } from "../../base/files/if-there.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import { inspectIfThere, type FileState } from "../../cluster-file/file-context.js";
-import { parseSpec, readNamed } from "../../cluster-file/load.js";
-import { decodeText } from "../../cluster-file/text/document.js";
-import { parseBundle, type RecordsBundle } from "../../adapters/records/bundle.js";
-import { unseal, type Key } from "../../adapters/records/seal.js";
-import { ownCertificateIn, personIn } from "../../adapters/pki/person.js";
-import { parseCertificate } from "../../base/tls/parse.js";
-import type { Spec } from "../../cluster-file/spec.js";
-import { carryOver } from "./carry-over.js";
-import { noteImportedFile } from "../run/applied/notice-file.js";
+import { makeRecordsFolder, replaceFile, syncFolder, temporaryName, writeNew } from "../../base/files/durable-file.ts";
+import { ifThere } from "../../base/files/if-there.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { inspectIfThere, type FileState } from "../../cluster-file/file-context.ts";
+import { parseSpec, readNamed } from "../../cluster-file/load.ts";
+import { decodeText } from "../../cluster-file/text/document.ts";
+import { parseBundle, type RecordsBundle } from "../../adapters/records/bundle.ts";
+import { unseal, type Key } from "../../adapters/records/seal.ts";
+import { ownCertificateIn, personIn } from "../../adapters/pki/person.ts";
+import { parseCertificate } from "../../base/tls/parse.ts";
+import type { Spec } from "../../cluster-file/spec.ts";
+import { carryOver } from "./carry-over.ts";
+import { noteImportedFile } from "../run/applied/notice-file.ts";
 
 export interface ImportOptions {
   readonly content: Uint8Array;

@@ -1,16 +1,16 @@
 /** The part of `state export --for NAME` that gives the person a certificate. */
-import type { AuthorityOptions } from "../../adapters/pki/ca.js";
-import { pkiFolder } from "../../adapters/pki/files.js";
-import { issueForPerson } from "../../adapters/pki/issue-client.js";
-import { issuedMembers } from "../../adapters/pki/issued-members.js";
-import { certificatesIn, validityOf } from "../../adapters/pki/pem.js";
-import type { Person } from "../../adapters/pki/authority.js";
-import type { PersonalParts } from "../../adapters/records/personal-entries.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import { quorateText } from "../../base/errors/instructions.js";
-import type { Spec } from "../../cluster-file/spec.js";
-import { provideSigningKey } from "../../data/backup/signing-key.js";
-import { platformKeeps } from "../../platforms/of-cluster.js";
+import type { AuthorityOptions } from "../../adapters/pki/ca.ts";
+import { pkiFolder } from "../../adapters/pki/files.ts";
+import { issueForPerson } from "../../adapters/pki/issue-client.ts";
+import { issuedMembers } from "../../adapters/pki/issued-members.ts";
+import { certificatesIn, validityOf } from "../../adapters/pki/pem.ts";
+import type { Person } from "../../adapters/pki/authority.ts";
+import type { PersonalParts } from "../../adapters/records/personal-entries.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { quorateText } from "../../base/errors/instructions.ts";
+import type { Spec } from "../../cluster-file/spec.ts";
+import { provideSigningKey } from "../../data/backup/signing-key.ts";
+import { platformKeeps } from "../../platforms/of-cluster.ts";
 
 export interface PersonalCertificate {
   readonly name: string;

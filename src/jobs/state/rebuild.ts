@@ -5,24 +5,24 @@
  */
 import { readdir } from "node:fs/promises";
 import { join } from "node:path";
-import type { Reachable } from "../../adapters/host/host.js";
-import { restoreTrust } from "../../adapters/pki/restore.js";
-import type { SetFiles } from "../../adapters/pki/sets.js";
-import { memberFilesOf } from "../../adapters/pki/trust-files.js";
-import type { Formed } from "../../adapters/records/ledger.js";
-import { adviceWord, byHand, quorate } from "../../base/errors/advice.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import { ifThere } from "../../base/files/if-there.js";
-import type { MemberSpec, Spec } from "../../cluster-file/spec.js";
-import { pullRecords } from "../../engine/apply/exchange-records.js";
-import { readMarker } from "../../engine/observe/member-marker.js";
-import { trustPaths } from "../../engine/observe/question.js";
-import { platformKeeps } from "../../platforms/of-cluster.js";
-import type { World } from "../../world/world.js";
-import type { Context } from "../connect/context.js";
-import { journalsOfHosts } from "../run/journals.js";
-import { whileLocked } from "../run/locking.js";
-import { observeHosts } from "../run/survey/observe-hosts.js";
+import type { Reachable } from "../../adapters/host/host.ts";
+import { restoreTrust } from "../../adapters/pki/restore.ts";
+import type { SetFiles } from "../../adapters/pki/sets.ts";
+import { memberFilesOf } from "../../adapters/pki/trust-files.ts";
+import type { Formed } from "../../adapters/records/ledger.ts";
+import { adviceWord, byHand, quorate } from "../../base/errors/advice.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { ifThere } from "../../base/files/if-there.ts";
+import type { MemberSpec, Spec } from "../../cluster-file/spec.ts";
+import { pullRecords } from "../../engine/apply/exchange-records.ts";
+import { readMarker } from "../../engine/observe/member-marker.ts";
+import { trustPaths } from "../../engine/observe/question.ts";
+import { platformKeeps } from "../../platforms/of-cluster.ts";
+import type { World } from "../../world/world.ts";
+import type { Context } from "../connect/context.ts";
+import { journalsOfHosts } from "../run/journals.ts";
+import { whileLocked } from "../run/locking.ts";
+import { observeHosts } from "../run/survey/observe-hosts.ts";
 
 export interface Rebuilt {
   readonly clusterId: string;

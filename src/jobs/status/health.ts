@@ -1,10 +1,10 @@
 import { setTimeout as pause } from "node:timers/promises";
-import { specBehind } from "../../cluster-file/connection.js";
-import type { ConnectionHealth } from "../../engine/observe/endpoint-health.js";
-import { platformOfCluster } from "../../platforms/of-cluster.js";
-import { health as askMembers } from "../connect/ask-health.js";
-import type { Context } from "../connect/context.js";
-import { unfinishedRun } from "./unfinished-run.js";
+import { specBehind } from "../../cluster-file/connection.ts";
+import type { ConnectionHealth } from "../../engine/observe/endpoint-health.ts";
+import { platformOfCluster } from "../../platforms/of-cluster.ts";
+import { health as askMembers } from "../connect/ask-health.ts";
+import type { Context } from "../connect/context.ts";
+import { unfinishedRun } from "./unfinished-run.ts";
 
 export interface HealthOptions {
   /** For each request to a member. Default: the connection's command timeout, or 5 s, as etcdctl's. */
@@ -52,7 +52,7 @@ async function withCheck(
     });
     if (found !== undefined) return found;
   }
-  const { healthWithNodes } = await import("./node-health.js");
+  const { healthWithNodes } = await import("./node-health.ts");
   return context.inWorld({ observing: true, connectSeconds }, (spec, world) =>
     work(() => healthWithNodes(spec, world, deadline)),
   );

@@ -1,15 +1,15 @@
 /** Why a cluster whose file says `heal: on` would not heal now. */
 import { hostname } from "node:os";
-import { pauseOf, recordsOf } from "../../adapters/records/healing.js";
-import { claimFiles, claimIn, hasEnded, isLive, leaseFolder } from "../../adapters/records/serve-lease.js";
-import { adviceWord } from "../../base/errors/advice.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import type { Connection } from "../../cluster-file/connection.js";
-import type { Spec } from "../../cluster-file/spec.js";
-import type { Advice } from "../../engine/diagnosis/advice/advice.js";
-import { quorumOf } from "../../engine/observe/quorum.js";
-import type { World } from "../../world/world.js";
-import type { IdleHealing } from "../../engine/diagnosis/advice/idle-healing.js";
+import { pauseOf, recordsOf } from "../../adapters/records/healing.ts";
+import { claimFiles, claimIn, hasEnded, isLive, leaseFolder } from "../../adapters/records/serve-lease.ts";
+import { adviceWord } from "../../base/errors/advice.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import type { Connection } from "../../cluster-file/connection.ts";
+import type { Spec } from "../../cluster-file/spec.ts";
+import type { Advice } from "../../engine/diagnosis/advice/advice.ts";
+import { quorumOf } from "../../engine/observe/quorum.ts";
+import type { World } from "../../world/world.ts";
+import type { IdleHealing } from "../../engine/diagnosis/advice/idle-healing.ts";
 
 export interface Hosts {
   readonly spec: Spec;

@@ -1,11 +1,11 @@
 /** Health with what only the hosts show: an unfinished restore, an API server, a pod that has lost its data. */
-import type { Spec } from "../../cluster-file/spec.js";
-import type { ConnectionHealth } from "../../engine/observe/endpoint-health.js";
-import { observe } from "../../engine/observe/observe.js";
-import { observeVerdict } from "../../engine/diagnosis/verdict/observe-answers.js";
-import type { World } from "../../world/world.js";
-import { health } from "../connect/ask-health.js";
-import { withUnfinishedRun } from "./unfinished-run.js";
+import type { Spec } from "../../cluster-file/spec.ts";
+import type { ConnectionHealth } from "../../engine/observe/endpoint-health.ts";
+import { observe } from "../../engine/observe/observe.ts";
+import { observeVerdict } from "../../engine/diagnosis/verdict/observe-answers.ts";
+import type { World } from "../../world/world.ts";
+import { health } from "../connect/ask-health.ts";
+import { withUnfinishedRun } from "./unfinished-run.ts";
 
 /** `healthy` stays etcd's own answer; `verdict` is that of `status`, unless all is well. @param deadline milliseconds */
 export async function healthWithNodes(spec: Spec, world: World, deadline?: number): Promise<ConnectionHealth> {

@@ -1,26 +1,26 @@
-import { specBehind, type Connection } from "../../cluster-file/connection.js";
-import type { Observation } from "../../engine/observe/observation.js";
-import { observeMembers } from "../../engine/observe/observe-members.js";
-import { observe } from "../../engine/observe/observe.js";
-import { observeVerdict, verdictOnMembers } from "../../engine/diagnosis/verdict/observe-answers.js";
-import { clientProblemsNow, type ClientsStatus } from "../../engine/plan/clients/client-problems.js";
-import { ownEndProblems } from "../../engine/plan/hazards/own-certificate.js";
-import { overrideProblems } from "../../engine/plan/overridden.js";
-import type { Problem } from "../../engine/plan/plan.js";
-import { knownClients } from "../run/survey/known-clients.js";
-import { platformKeeps } from "../../platforms/of-cluster.js";
-import { backupSummary } from "../backup/backup-summary.js";
-import { withUnfinishedRun } from "./unfinished-run.js";
-import type { IdleHealing } from "../../engine/diagnosis/advice/idle-healing.js";
-import { withCurrentRecords } from "../../engine/apply/exchange-records.js";
-import { warnOfCaChange } from "../run/missed-ca-change.js";
-import { idleHealing } from "./idle-healing.js";
-import type { Context } from "../connect/context.js";
-import { observeClients } from "../../engine/observe/clients/observe-clients.js";
-import { clientHostsIn } from "../../engine/plan/clients/client-hosts.js";
-import { disksOfMembers } from "../../engine/observe/disk-room.js";
-import type { DisksByMember } from "../../engine/observe/member-disk.js";
-import { warnOfOlderFile } from "../run/applied/notice-file.js";
+import { specBehind, type Connection } from "../../cluster-file/connection.ts";
+import type { Observation } from "../../engine/observe/observation.ts";
+import { observeMembers } from "../../engine/observe/observe-members.ts";
+import { observe } from "../../engine/observe/observe.ts";
+import { observeVerdict, verdictOnMembers } from "../../engine/diagnosis/verdict/observe-answers.ts";
+import { clientProblemsNow, type ClientsStatus } from "../../engine/plan/clients/client-problems.ts";
+import { ownEndProblems } from "../../engine/plan/hazards/own-certificate.ts";
+import { overrideProblems } from "../../engine/plan/overridden.ts";
+import type { Problem } from "../../engine/plan/plan.ts";
+import { knownClients } from "../run/survey/known-clients.ts";
+import { platformKeeps } from "../../platforms/of-cluster.ts";
+import { backupSummary } from "../backup/backup-summary.ts";
+import { withUnfinishedRun } from "./unfinished-run.ts";
+import type { IdleHealing } from "../../engine/diagnosis/advice/idle-healing.ts";
+import { withCurrentRecords } from "../../engine/apply/exchange-records.ts";
+import { warnOfCaChange } from "../run/missed-ca-change.ts";
+import { idleHealing } from "./idle-healing.ts";
+import type { Context } from "../connect/context.ts";
+import { observeClients } from "../../engine/observe/clients/observe-clients.ts";
+import { clientHostsIn } from "../../engine/plan/clients/client-hosts.ts";
+import { disksOfMembers } from "../../engine/observe/disk-room.ts";
+import type { DisksByMember } from "../../engine/observe/member-disk.ts";
+import { warnOfOlderFile } from "../run/applied/notice-file.ts";
 
 export interface Status {
   /** The state of the cluster, its causes and the next step. */
@@ -94,7 +94,7 @@ const statusOfConnection = (context: Context): Promise<Status> =>
       observeMembers(connection, world),
       backupSummary(connection, world),
       connection.machines &&
-        import("../connect/machines/read-disks.js").then((it) => it.readDisks(connection, context.options)),
+        import("../connect/machines/read-disks.ts").then((it) => it.readDisks(connection, context.options)),
     ]);
     const verdict = await verdictOnMembers(seen, world);
     const healing = await idleHealing(connection, context.file);

@@ -1,11 +1,11 @@
 /** The last run from this machine, if it has not come to its end. */
-import type { Ledger } from "../../adapters/records/ledger.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import { parseJournal } from "../../engine/apply/journal.js";
-import type { ClusterVerdict, UnfinishedRun } from "../../engine/observe/verdict.js";
-import type { Outcome } from "../../engine/apply/events.js";
-import type { Goal } from "../../engine/plan/plan.js";
-import type { Clock } from "../../base/time/clock.js";
+import type { Ledger } from "../../adapters/records/ledger.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { parseJournal } from "../../engine/apply/journal.ts";
+import type { ClusterVerdict, UnfinishedRun } from "../../engine/observe/verdict.ts";
+import type { Outcome } from "../../engine/apply/events.ts";
+import type { Goal } from "../../engine/plan/plan.ts";
+import type { Clock } from "../../base/time/clock.ts";
 
 export interface Records {
   readonly ledger?: Pick<Ledger, "runs" | "read"> | undefined;

@@ -1,7 +1,7 @@
-import { lockHolders as readHolders, stealLock, type HeldLock } from "../run/locking.js";
-import { obtainConsent, type ConsentOptions } from "../run/consent.js";
-import type { Context } from "../connect/context.js";
-import type { JobOptions } from "../run/job.js";
+import { lockHolders as readHolders, stealLock, type HeldLock } from "../run/locking.ts";
+import { obtainConsent, type ConsentOptions } from "../run/consent.ts";
+import type { Context } from "../connect/context.ts";
+import type { JobOptions } from "../run/job.ts";
 
 export interface UnlockOptions extends ConsentOptions, Pick<JobOptions, "onEvent"> {}
 

@@ -1,16 +1,16 @@
 /** Compares the cluster file with those in the journals of this operator's changes. */
-import type { Ledger } from "../../adapters/records/ledger.js";
-import { QuorateErrors } from "../../base/errors/errors.js";
-import type { ReadOptions } from "../../cluster-file/file-context.js";
-import { parseFile } from "../../cluster-file/load.js";
-import { resolveSpec } from "../../cluster-file/resolve/resolve.js";
-import { checkShape } from "../../cluster-file/shape/check.js";
-import type { Spec } from "../../cluster-file/spec.js";
-import { stepId } from "../../engine/apply/events.js";
-import { parseJournal } from "../../engine/apply/journal.js";
-import { deferredEdits, type AppliedFile } from "../../engine/plan/deferred-edits.js";
-import { runsOn } from "../run/journals.js";
-import type { Survey } from "../run/survey/survey.js";
+import type { Ledger } from "../../adapters/records/ledger.ts";
+import { QuorateErrors } from "../../base/errors/errors.ts";
+import type { ReadOptions } from "../../cluster-file/file-context.ts";
+import { parseFile } from "../../cluster-file/load.ts";
+import { resolveSpec } from "../../cluster-file/resolve/resolve.ts";
+import { checkShape } from "../../cluster-file/shape/check.ts";
+import type { Spec } from "../../cluster-file/spec.ts";
+import { stepId } from "../../engine/apply/events.ts";
+import { parseJournal } from "../../engine/apply/journal.ts";
+import { deferredEdits, type AppliedFile } from "../../engine/plan/deferred-edits.ts";
+import { runsOn } from "../run/journals.ts";
+import type { Survey } from "../run/survey/survey.ts";
 
 /** Adds the notices of edits for which a plan has no step. */
 export async function withDeferredEdits(surveyed: Survey, ledger: Ledger, env: ReadOptions["env"]): Promise<Survey> {

@@ -1,11 +1,11 @@
 /** Tries the ports that a member needs before its first start, which would otherwise wait out its whole limit. */
-import type { Firewall, HostAction, Route } from "../../adapters/host/host.js";
-import type { MemberSpec, Spec } from "../../cluster-file/spec.js";
-import { asFailure } from "../../data/backup/failure.js";
-import type { Plan, Problem } from "../../engine/plan/plan.js";
-import type { World } from "../../world/world.js";
-import { isBlocked } from "../run/preflight/try-peers.js";
-import { firewallProblem, type BlockedDial, type Dial, type Opening } from "./firewall-problem.js";
+import type { Firewall, HostAction, Route } from "../../adapters/host/host.ts";
+import type { MemberSpec, Spec } from "../../cluster-file/spec.ts";
+import { asFailure } from "../../data/backup/failure.ts";
+import type { Plan, Problem } from "../../engine/plan/plan.ts";
+import type { World } from "../../world/world.ts";
+import { isBlocked } from "../run/preflight/try-peers.ts";
+import { firewallProblem, type BlockedDial, type Dial, type Opening } from "./firewall-problem.ts";
 
 type Network = Pick<World, "host" | "dialPort">;
 

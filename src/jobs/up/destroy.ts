@@ -1,13 +1,13 @@
-import { QuorateError } from "../../base/errors/errors.js";
-import { isEmpty, type Plan } from "../../engine/plan/plan.js";
-import { platformKeeps, platformOfCluster } from "../../platforms/of-cluster.js";
-import { whileLocked } from "../run/locking.js";
-import { planOf, survey } from "../run/survey/survey.js";
-import { demandSameName, obtainConsent, type NameOptions } from "../run/consent.js";
-import type { Context } from "../connect/context.js";
-import { demandNotAborted, makeChange, type Change } from "../run/change.js";
-import type { ChangeOptions } from "../run/options.js";
-import type { ChangeResult } from "../run/result.js";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { isEmpty, type Plan } from "../../engine/plan/plan.ts";
+import { platformKeeps, platformOfCluster } from "../../platforms/of-cluster.ts";
+import { whileLocked } from "../run/locking.ts";
+import { planOf, survey } from "../run/survey/survey.ts";
+import { demandSameName, obtainConsent, type NameOptions } from "../run/consent.ts";
+import type { Context } from "../connect/context.ts";
+import { demandNotAborted, makeChange, type Change } from "../run/change.ts";
+import type { ChangeOptions } from "../run/options.ts";
+import type { ChangeResult } from "../run/result.ts";
 
 export interface DestroyOptions extends ChangeOptions, NameOptions {
   /** Members whose hosts are gone for good. */

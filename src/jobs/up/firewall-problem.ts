@@ -1,10 +1,10 @@
 /** The refusal for blocked ports, with the commands that open them. Pure. */
-import type { Firewall } from "../../adapters/host/host.js";
-import { again, byHand, command, joined, namesText, onlyIf } from "../../base/errors/advice.js";
-import { generally } from "../../base/errors/instructions.js";
-import type { Remedy } from "../../base/errors/remedy.js";
-import type { Endpoint, MemberSpec, Spec } from "../../cluster-file/spec.js";
-import { refuse, type Problem } from "../../engine/plan/plan.js";
+import type { Firewall } from "../../adapters/host/host.ts";
+import { again, byHand, command, joined, namesText, onlyIf } from "../../base/errors/advice.ts";
+import { generally } from "../../base/errors/instructions.ts";
+import type { Remedy } from "../../base/errors/remedy.ts";
+import type { Endpoint, MemberSpec, Spec } from "../../cluster-file/spec.ts";
+import { refuse, type Problem } from "../../engine/plan/plan.ts";
 
 export interface Dial {
   /** A member's name; undefined for this machine. */

@@ -1,14 +1,14 @@
 /** An `up` from an older cluster file still starts stopped members, since that takes no change back. */
-import { refused, type Plan } from "../../engine/plan/plan.js";
-import type { Context } from "../connect/context.js";
-import { appliedContext } from "../run/applied/applied-context.js";
-import { unchecked } from "../run/applied/guard-plan.js";
-import type { TakenBack } from "../run/applied/history.js";
-import { olderFileLeft } from "../run/applied/older-file.js";
-import { applyQuestion, changeAndCheck } from "../run/change.js";
-import type { ChangeOptions } from "../run/options.js";
-import type { ChangeResult } from "../run/result.js";
-import { settledPlan } from "../run/settled-plan.js";
+import { refused, type Plan } from "../../engine/plan/plan.ts";
+import type { Context } from "../connect/context.ts";
+import { appliedContext } from "../run/applied/applied-context.ts";
+import { unchecked } from "../run/applied/guard-plan.ts";
+import type { TakenBack } from "../run/applied/history.ts";
+import { olderFileLeft } from "../run/applied/older-file.ts";
+import { applyQuestion, changeAndCheck } from "../run/change.ts";
+import type { ChangeOptions } from "../run/options.ts";
+import type { ChangeResult } from "../run/result.ts";
+import { settledPlan } from "../run/settled-plan.ts";
 
 function onlyStarts(plan: Plan): boolean {
   const kinds = new Set(plan.stages.flatMap(({ steps }) => steps.map(({ kind }) => kind)));

@@ -1,14 +1,14 @@
-import { demandCurrentFile } from "../../cluster-file/replacements.js";
-import type { Plan } from "../../engine/plan/plan.js";
-import { digestOf } from "../../engine/plan/digest.js";
-import { withDeferredEdits } from "./applied-file.js";
-import { settledPlan } from "../run/settled-plan.js";
-import type { Survey } from "../run/survey/survey.js";
-import type { Context } from "../connect/context.js";
-import { inSurvey, type JobOptions } from "../run/job.js";
-import { planningOf, type Allowances } from "../run/options.js";
-import type { RevertOptions } from "../run/applied/compare-file.js";
-import { checkFile, withFileChecked } from "../run/applied/guard-plan.js";
+import { demandCurrentFile } from "../../cluster-file/replacements.ts";
+import type { Plan } from "../../engine/plan/plan.ts";
+import { digestOf } from "../../engine/plan/digest.ts";
+import { withDeferredEdits } from "./applied-file.ts";
+import { settledPlan } from "../run/settled-plan.ts";
+import type { Survey } from "../run/survey/survey.ts";
+import type { Context } from "../connect/context.ts";
+import { inSurvey, type JobOptions } from "../run/job.ts";
+import { planningOf, type Allowances } from "../run/options.ts";
+import type { RevertOptions } from "../run/applied/compare-file.ts";
+import { checkFile, withFileChecked } from "../run/applied/guard-plan.ts";
 
 export interface Planned {
   readonly plan: Plan;

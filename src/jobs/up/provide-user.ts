@@ -1,15 +1,15 @@
 /** Gives a new client its user: in the cluster file, and in etcd, where nothing else is changed. */
-import { QuorateError, QuorateErrors } from "../../base/errors/errors.js";
-import { quorateText } from "../../base/errors/instructions.js";
-import type { WeakRoles } from "../../base/versions/weak-roles.js";
-import type { AuthSpec, LiveUsers } from "../../cluster-file/auth-spec.js";
-import type { Spec } from "../../cluster-file/spec.js";
-import { withAddition, type UserAddition } from "../../cluster-file/user-addition.js";
-import { readLiveUsers } from "../../engine/observe/auth.js";
-import { readWeakRoles } from "../../engine/observe/weak-roles.js";
-import type { World } from "../../world/world.js";
-import { applyQuestion, makeChange } from "../run/change.js";
-import type { Context } from "../connect/context.js";
+import { QuorateError, QuorateErrors } from "../../base/errors/errors.ts";
+import { quorateText } from "../../base/errors/instructions.ts";
+import type { WeakRoles } from "../../base/versions/weak-roles.ts";
+import type { AuthSpec, LiveUsers } from "../../cluster-file/auth-spec.ts";
+import type { Spec } from "../../cluster-file/spec.ts";
+import { withAddition, type UserAddition } from "../../cluster-file/user-addition.ts";
+import { readLiveUsers } from "../../engine/observe/auth.ts";
+import { readWeakRoles } from "../../engine/observe/weak-roles.ts";
+import type { World } from "../../world/world.ts";
+import { applyQuestion, makeChange } from "../run/change.ts";
+import type { Context } from "../connect/context.ts";
 
 export interface UsersNow {
   /** The cluster has been started. */

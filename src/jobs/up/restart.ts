@@ -1,8 +1,8 @@
-import { demandMembers } from "../run/check-options.js";
-import type { Context } from "../connect/context.js";
-import { makeChange } from "../run/change.js";
-import type { ChangeOptions, DowntimeOptions } from "../run/options.js";
-import type { ChangeResult } from "../run/result.js";
+import { demandMembers } from "../run/check-options.ts";
+import type { Context } from "../connect/context.ts";
+import { makeChange } from "../run/change.ts";
+import type { ChangeOptions, DowntimeOptions } from "../run/options.ts";
+import type { ChangeResult } from "../run/result.ts";
 
 export interface RestartOptions extends ChangeOptions, DowntimeOptions {
   /** Their names in the cluster file. */

@@ -1,13 +1,13 @@
-import { parseSpec } from "../../cluster-file/load.js";
-import { demandCurrentFile } from "../../cluster-file/replacements.js";
-import { adviceFor, demandNotKept } from "../../platforms/of-cluster.js";
-import { earlierFile, wayBack } from "./way-back.js";
-import { obtainConsent } from "../run/consent.js";
-import type { Context } from "../connect/context.js";
-import { replaceClusterFile } from "../../cluster-file/write-file.js";
-import { applyQuestion, changeAndCheck } from "../run/change.js";
-import { planningOf, type Allowances, type ChangeOptions } from "../run/options.js";
-import { hasEnded, type ChangeResult } from "../run/result.js";
+import { parseSpec } from "../../cluster-file/load.ts";
+import { demandCurrentFile } from "../../cluster-file/replacements.ts";
+import { adviceFor, demandNotKept } from "../../platforms/of-cluster.ts";
+import { earlierFile, wayBack } from "./way-back.ts";
+import { obtainConsent } from "../run/consent.ts";
+import type { Context } from "../connect/context.ts";
+import { replaceClusterFile } from "../../cluster-file/write-file.ts";
+import { applyQuestion, changeAndCheck } from "../run/change.ts";
+import { planningOf, type Allowances, type ChangeOptions } from "../run/options.ts";
+import { hasEnded, type ChangeResult } from "../run/result.ts";
 
 export interface UndoOptions extends ChangeOptions, Allowances {
   /** The name of a run, or its beginning. Default: the last run that changed the cluster file. */

@@ -1,22 +1,22 @@
-import { forgetSettledReplacements } from "../../adapters/records/healing.js";
-import { byHand, quorate } from "../../base/errors/advice.js";
-import { ifQuorateError, QuorateError, QuorateErrors } from "../../base/errors/errors.js";
-import type { Instructions, Remedy } from "../../base/errors/remedy.js";
-import { demandCurrentFile } from "../../cluster-file/replacements.js";
-import { isEmpty, isOverride, type Problem } from "../../engine/plan/plan.js";
-import { adviceFor } from "../../platforms/of-cluster.js";
-import type { Context } from "../connect/context.js";
-import { applyQuestion, changeAndCheck, type Change } from "../run/change.js";
-import { planningOf, type Allowances, type ChangeOptions, type TrialOptions } from "../run/options.js";
-import type { ChangeResult } from "../run/result.js";
-import { withDeferredEdits } from "./applied-file.js";
-import { blockedPorts } from "./blocked-ports.js";
-import { undo } from "./undo.js";
-import { firstUnfinishedRun } from "./way-back.js";
-import { checkFile } from "../run/applied/guard-plan.js";
-import { inSurvey } from "../run/job.js";
-import { settledPlan } from "../run/settled-plan.js";
-import { onlyStart } from "./only-start.js";
+import { forgetSettledReplacements } from "../../adapters/records/healing.ts";
+import { byHand, quorate } from "../../base/errors/advice.ts";
+import { ifQuorateError, QuorateError, QuorateErrors } from "../../base/errors/errors.ts";
+import type { Instructions, Remedy } from "../../base/errors/remedy.ts";
+import { demandCurrentFile } from "../../cluster-file/replacements.ts";
+import { isEmpty, isOverride, type Problem } from "../../engine/plan/plan.ts";
+import { adviceFor } from "../../platforms/of-cluster.ts";
+import type { Context } from "../connect/context.ts";
+import { applyQuestion, changeAndCheck, type Change } from "../run/change.ts";
+import { planningOf, type Allowances, type ChangeOptions, type TrialOptions } from "../run/options.ts";
+import type { ChangeResult } from "../run/result.ts";
+import { withDeferredEdits } from "./applied-file.ts";
+import { blockedPorts } from "./blocked-ports.ts";
+import { undo } from "./undo.ts";
+import { firstUnfinishedRun } from "./way-back.ts";
+import { checkFile } from "../run/applied/guard-plan.ts";
+import { inSurvey } from "../run/job.ts";
+import { settledPlan } from "../run/settled-plan.ts";
+import { onlyStart } from "./only-start.ts";
 
 export interface UpOptions extends ChangeOptions, Allowances, TrialOptions {}
 

@@ -2,17 +2,17 @@
  * Undoing a run, by means of the cluster file that was applied before it. Every run records the text of its file. The
  * plan leads from the present state to that file, so it keeps the quorum like any other.
  */
-import type { RevokedCertificate } from "../../adapters/pki/authority.js";
-import { again, byHand, joined, quorate, withBlank } from "../../base/errors/advice.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import type { Remedy } from "../../base/errors/remedy.js";
-import { differingSections, withSections } from "../../cluster-file/text/sections.js";
-import { parseJournal } from "../../engine/apply/journal.js";
-import type { Plan } from "../../engine/plan/plan.js";
-import { recovers } from "../../engine/steps/note-recovery.js";
-import type { World } from "../../world/world.js";
-import { applied } from "../run/journals.js";
-import { runNamed } from "../logs/log.js";
+import type { RevokedCertificate } from "../../adapters/pki/authority.ts";
+import { again, byHand, joined, quorate, withBlank } from "../../base/errors/advice.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import type { Remedy } from "../../base/errors/remedy.ts";
+import { differingSections, withSections } from "../../cluster-file/text/sections.ts";
+import { parseJournal } from "../../engine/apply/journal.ts";
+import type { Plan } from "../../engine/plan/plan.ts";
+import { recovers } from "../../engine/steps/note-recovery.ts";
+import type { World } from "../../world/world.ts";
+import { applied } from "../run/journals.ts";
+import { runNamed } from "../logs/log.ts";
 
 export interface PastRun {
   readonly run: string;

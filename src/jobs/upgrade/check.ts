@@ -2,24 +2,24 @@
 import { chmod, copyFile, stat, truncate } from "node:fs/promises";
 import { constants } from "node:fs";
 import { resolve } from "node:path";
-import { QuorateError } from "../../base/errors/errors.js";
-import { digestBytes } from "../../base/files/snapshot-digest.js";
-import { specBehind, type Connection } from "../../cluster-file/connection.js";
-import { FolderFiles } from "../../data/salvage/folder-files.js";
-import type { UpgradeCheck } from "../../engine/upgrade/check.js";
-import { restartExamination } from "../../engine/upgrade/restart.js";
-import { askedVersion } from "../../engine/upgrade/target.js";
-import { platformKeeps } from "../../platforms/of-cluster.js";
-import { askMembers, stopped, type AskedCluster } from "./check/ask-members.js";
-import { checkMembers, type Checking } from "./check/check-members.js";
-import type { MemberPlace, Subject } from "./check/subject.js";
-import { programToTry, versionsOnOffer } from "../../world/program-to-try.js";
-import { demandNotAborted } from "../run/change.js";
-import type { ClusterOptions, Context } from "../connect/context.js";
-import { withUnpacked } from "../connect/snapshot/unpacked.js";
-import { collectEvidence } from "../doctor/doctor.js";
-import { inPhase, progressOf, type JobOptions } from "../run/job.js";
-import { withPlaces } from "./check/open-places.js";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { digestBytes } from "../../base/files/snapshot-digest.ts";
+import { specBehind, type Connection } from "../../cluster-file/connection.ts";
+import { FolderFiles } from "../../data/salvage/folder-files.ts";
+import type { UpgradeCheck } from "../../engine/upgrade/check.ts";
+import { restartExamination } from "../../engine/upgrade/restart.ts";
+import { askedVersion } from "../../engine/upgrade/target.ts";
+import { platformKeeps } from "../../platforms/of-cluster.ts";
+import { askMembers, stopped, type AskedCluster } from "./check/ask-members.ts";
+import { checkMembers, type Checking } from "./check/check-members.ts";
+import type { MemberPlace, Subject } from "./check/subject.ts";
+import { programToTry, versionsOnOffer } from "../../world/program-to-try.ts";
+import { demandNotAborted } from "../run/change.ts";
+import type { ClusterOptions, Context } from "../connect/context.ts";
+import { withUnpacked } from "../connect/snapshot/unpacked.ts";
+import { collectEvidence } from "../doctor/doctor.ts";
+import { inPhase, progressOf, type JobOptions } from "../run/job.ts";
+import { withPlaces } from "./check/open-places.ts";
 
 export interface CheckUpgradeOptions extends JobOptions {
   /** An exact version, or a minor version such as "3.6". Default: the next minor version. */

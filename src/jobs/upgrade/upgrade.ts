@@ -1,12 +1,12 @@
 import { readFile } from "node:fs/promises";
-import { demandCurrentFile } from "../../cluster-file/replacements.js";
-import { demandNotKept } from "../../platforms/of-cluster.js";
-import { upgradeTarget, withVersion } from "../run/survey/upgrade-path.js";
-import { obstaclesToUpgrade } from "./check/own-upgrade.js";
-import type { Context } from "../connect/context.js";
-import { changeAndCheck, type Change } from "../run/change.js";
-import { planningOf, type Allowances, type ChangeOptions } from "../run/options.js";
-import type { ChangeResult } from "../run/result.js";
+import { demandCurrentFile } from "../../cluster-file/replacements.ts";
+import { demandNotKept } from "../../platforms/of-cluster.ts";
+import { upgradeTarget, withVersion } from "../run/survey/upgrade-path.ts";
+import { obstaclesToUpgrade } from "./check/own-upgrade.ts";
+import type { Context } from "../connect/context.ts";
+import { changeAndCheck, type Change } from "../run/change.ts";
+import { planningOf, type Allowances, type ChangeOptions } from "../run/options.ts";
+import type { ChangeResult } from "../run/result.ts";
 
 export interface UpgradeOptions extends ChangeOptions, Allowances {
   /** An exact version, or a line such as "3.6" for its newest acceptable patch. */

@@ -2,10 +2,10 @@
  * What the members' API shows of a cluster: plain JSON without secrets, and types only, so that browser code can import
  * it. A field that is absent is unknown, unless its comment says otherwise.
  */
-import type { Diagnosis } from "../../engine/diagnosis/diagnosis.js";
-import type { ClusterVerdict, VerdictQuorum } from "../../engine/observe/verdict.js";
-import type { MemberDisk } from "../../engine/observe/member-disk.js";
-import type { RequestedStop } from "../../engine/observe/requested-stop.js";
+import type { Diagnosis } from "../../engine/diagnosis/diagnosis.ts";
+import type { ClusterVerdict, VerdictQuorum } from "../../engine/observe/verdict.ts";
+import type { MemberDisk } from "../../engine/observe/member-disk.ts";
+import type { RequestedStop } from "../../engine/observe/requested-stop.ts";
 
 export interface ApiState {
   /** down: no member commits. unknown: not observed, not lately, without permission, or without any response. */

@@ -1,21 +1,21 @@
 /** The frequent observation: status, member list, a read and a proposal of each member. It needs no host. */
-import type { Connection } from "../../cluster-file/connection.js";
-import type { ClusterEvidence } from "../../engine/diagnosis/evidence/cluster-evidence.js";
-import { withMaskedKeys } from "../../engine/diagnosis/evidence/mask-keys.js";
-import { evidenceOf, type Answers } from "../../engine/diagnosis/evidence/of-observation.js";
-import { withoutSecrets } from "../../engine/diagnosis/evidence/without-secrets.js";
-import type { SeenMembers } from "../../engine/observe/identify-members.js";
-import { freshest, readListing } from "../../engine/observe/member-list.js";
-import { apiServerOf, servingUrl, type Observation } from "../../engine/observe/observation.js";
-import { observeEndpoints, withPublished } from "../../engine/observe/observe.js";
-import { raisedAlarms } from "../../engine/diagnosis/verdict/alarms.js";
-import { judgeCluster } from "../../engine/diagnosis/verdict/judge-cluster.js";
-import { observeAnswers } from "../../engine/diagnosis/verdict/observe-answers.js";
-import type { ConnectionWorld } from "../../world/world.js";
-import type { ApiState, MemberState } from "./api-state.js";
-import { diagnosisOf } from "./evidence.js";
-import { memberState } from "./member.js";
-import { standingStop } from "../../engine/observe/stop-record.js";
+import type { Connection } from "../../cluster-file/connection.ts";
+import type { ClusterEvidence } from "../../engine/diagnosis/evidence/cluster-evidence.ts";
+import { withMaskedKeys } from "../../engine/diagnosis/evidence/mask-keys.ts";
+import { evidenceOf, type Answers } from "../../engine/diagnosis/evidence/of-observation.ts";
+import { withoutSecrets } from "../../engine/diagnosis/evidence/without-secrets.ts";
+import type { SeenMembers } from "../../engine/observe/identify-members.ts";
+import { freshest, readListing } from "../../engine/observe/member-list.ts";
+import { apiServerOf, servingUrl, type Observation } from "../../engine/observe/observation.ts";
+import { observeEndpoints, withPublished } from "../../engine/observe/observe.ts";
+import { raisedAlarms } from "../../engine/diagnosis/verdict/alarms.ts";
+import { judgeCluster } from "../../engine/diagnosis/verdict/judge-cluster.ts";
+import { observeAnswers } from "../../engine/diagnosis/verdict/observe-answers.ts";
+import type { ConnectionWorld } from "../../world/world.ts";
+import type { ApiState, MemberState } from "./api-state.ts";
+import { diagnosisOf } from "./evidence.ts";
+import { memberState } from "./member.ts";
+import { standingStop } from "../../engine/observe/stop-record.ts";
 
 export type { ApiState };
 

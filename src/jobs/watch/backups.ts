@@ -1,11 +1,11 @@
 /** What `quorate serve` reads of the backup locations, apart from what is due. */
-import type { Backup } from "../../data/backup/backup.js";
-import { readCatalogue } from "../../data/backup/catalogue.js";
-import type { BackupRow } from "../../data/backup/rows.js";
-import type { Store } from "../../data/backup/store.js";
-import { reasonsByBackup } from "../backup/prune-backups.js";
-import type { LocationTimeline } from "./timeline-types.js";
-import { timelinesOf, withLatestSpans } from "./timeline.js";
+import type { Backup } from "../../data/backup/backup.ts";
+import { readCatalogue } from "../../data/backup/catalogue.ts";
+import type { BackupRow } from "../../data/backup/rows.ts";
+import type { Store } from "../../data/backup/store.ts";
+import { reasonsByBackup } from "../backup/prune-backups.ts";
+import type { LocationTimeline } from "./timeline-types.ts";
+import { timelinesOf, withLatestSpans } from "./timeline.ts";
 
 export interface ListedBackups {
   /** Newest first. */

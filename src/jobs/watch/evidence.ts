@@ -1,11 +1,11 @@
 /** What `quorate serve` collects in trouble, and how it asks the judges. */
-import { diagnose } from "../../engine/diagnosis/diagnose.js";
-import type { Diagnosis } from "../../engine/diagnosis/diagnosis.js";
-import type { ClusterEvidence, SourceReport } from "../../engine/diagnosis/evidence/cluster-evidence.js";
-import { examineCluster, examineConnection } from "../doctor/examine-cluster.js";
-import type { ExamineOptions } from "../doctor/examine-members.js";
-import { lastTwo, type MetricsState } from "./metrics.js";
-import type { OpenCluster } from "./open-cluster.js";
+import { diagnose } from "../../engine/diagnosis/diagnose.ts";
+import type { Diagnosis } from "../../engine/diagnosis/diagnosis.ts";
+import type { ClusterEvidence, SourceReport } from "../../engine/diagnosis/evidence/cluster-evidence.ts";
+import { examineCluster, examineConnection } from "../doctor/examine-cluster.ts";
+import type { ExamineOptions } from "../doctor/examine-members.ts";
+import { lastTwo, type MetricsState } from "./metrics.ts";
+import type { OpenCluster } from "./open-cluster.ts";
 
 /** Without the hints about the flags of `quorate doctor`, since `serve` reads by itself all that it can. */
 export function diagnosisOf(evidence: ClusterEvidence): Diagnosis {

@@ -1,16 +1,16 @@
 /** The rare observation, by the code of `quorate plan`, `certs` and `advise`. */
-import type { Spec } from "../../cluster-file/spec.js";
-import type { Advice } from "../../engine/diagnosis/advice/advice.js";
-import type { SeenMembers } from "../../engine/observe/identify-members.js";
-import type { Plan } from "../../engine/plan/plan.js";
-import type { ConnectionWorld, World } from "../../world/world.js";
-import { adviceOf, adviceOnMembers } from "../advise/collect-advice.js";
-import { otherRoot, type CertificateRow } from "../certs/certificate-rows.js";
-import { collectCertificates } from "../certs/collect-certificates.js";
-import { connectionCertificates } from "../connect/connection-certificates.js";
-import { observeHosts, type Hosts } from "../run/survey/observe-hosts.js";
-import type { Survey } from "../run/survey/survey-values.js";
-import { planOf, survey } from "../run/survey/survey.js";
+import type { Spec } from "../../cluster-file/spec.ts";
+import type { Advice } from "../../engine/diagnosis/advice/advice.ts";
+import type { SeenMembers } from "../../engine/observe/identify-members.ts";
+import type { Plan } from "../../engine/plan/plan.ts";
+import type { ConnectionWorld, World } from "../../world/world.ts";
+import { adviceOf, adviceOnMembers } from "../advise/collect-advice.ts";
+import { otherRoot, type CertificateRow } from "../certs/certificate-rows.ts";
+import { collectCertificates } from "../certs/collect-certificates.ts";
+import { connectionCertificates } from "../connect/connection-certificates.ts";
+import { observeHosts, type Hosts } from "../run/survey/observe-hosts.ts";
+import type { Survey } from "../run/survey/survey-values.ts";
+import { planOf, survey } from "../run/survey/survey.ts";
 
 /** A part is undefined when it could not be read. */
 export interface ObservedHosts {

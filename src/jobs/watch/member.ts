@@ -1,6 +1,6 @@
 /** The answers of one member as its state. */
-import { EtcdError } from "../../adapters/etcd/cluster.js";
-import { quotaOf } from "../../engine/observe/database.js";
+import { EtcdError } from "../../adapters/etcd/cluster.ts";
+import { quotaOf } from "../../engine/observe/database.ts";
 import {
   highest,
   leadsNow,
@@ -8,13 +8,13 @@ import {
   servingIn,
   type Observation,
   type ServingEndpoint,
-} from "../../engine/observe/observation.js";
-import { nameOfId } from "../../engine/diagnosis/verdict/alarms.js";
-import type { Answers } from "../../engine/diagnosis/evidence/of-observation.js";
-import type { MemberVerdict } from "../../engine/observe/verdict.js";
-import { judgeVersion } from "../../base/versions/policy.js";
-import { isExactVersion, isPrerelease } from "../../base/versions/versions.js";
-import type { MemberState } from "./api-state.js";
+} from "../../engine/observe/observation.ts";
+import { nameOfId } from "../../engine/diagnosis/verdict/alarms.ts";
+import type { Answers } from "../../engine/diagnosis/evidence/of-observation.ts";
+import type { MemberVerdict } from "../../engine/observe/verdict.ts";
+import { judgeVersion } from "../../base/versions/policy.ts";
+import { isExactVersion, isPrerelease } from "../../base/versions/versions.ts";
+import type { MemberState } from "./api-state.ts";
 
 export function memberState(
   { spec, observation, reads }: Answers,

@@ -6,11 +6,11 @@ import {
   seriesOf,
   valueIn,
   type Labels,
-} from "../../engine/diagnosis/judges/metrics.js";
-import type { MetricsEvidence, MetricsReading } from "../../engine/diagnosis/evidence/api-evidence.js";
-import { readMetrics } from "../doctor/sample.js";
-import type { ConnectionWorld } from "../../world/world.js";
-import type { MemberState, Speed } from "./api-state.js";
+} from "../../engine/diagnosis/judges/metrics.ts";
+import type { MetricsEvidence, MetricsReading } from "../../engine/diagnosis/evidence/api-evidence.ts";
+import { readMetrics } from "../doctor/sample.ts";
+import type { ConnectionWorld } from "../../world/world.ts";
+import type { MemberState, Speed } from "./api-state.ts";
 
 export interface MetricsState {
   /** By name. A member whose last reading failed has no entry. */

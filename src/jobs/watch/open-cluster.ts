@@ -1,16 +1,16 @@
 /** The outside things of one cluster, whether it has a cluster file or only endpoints. */
-import { openLedger } from "../../adapters/records/folder-ledger.js";
-import type { Ledger } from "../../adapters/records/ledger.js";
-import { byHand, quorate } from "../../base/errors/advice.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import { specBehind, type Connection } from "../../cluster-file/connection.js";
-import type { Spec } from "../../cluster-file/spec.js";
-import { adviceFor } from "../../platforms/of-cluster.js";
-import { connectedWorld } from "../../world/connected.js";
-import type { ConnectedWorld, World } from "../../world/world.js";
-import type { Context } from "../connect/context.js";
-import { withMembersFound } from "../connect/workload/of-file.js";
-import { connectionContext, worldContext } from "../connect/world-context.js";
+import { openLedger } from "../../adapters/records/folder-ledger.ts";
+import type { Ledger } from "../../adapters/records/ledger.ts";
+import { byHand, quorate } from "../../base/errors/advice.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { specBehind, type Connection } from "../../cluster-file/connection.ts";
+import type { Spec } from "../../cluster-file/spec.ts";
+import { adviceFor } from "../../platforms/of-cluster.ts";
+import { connectedWorld } from "../../world/connected.ts";
+import type { ConnectedWorld, World } from "../../world/world.ts";
+import type { Context } from "../connect/context.ts";
+import { withMembersFound } from "../connect/workload/of-file.ts";
+import { connectionContext, worldContext } from "../connect/world-context.ts";
 
 export interface OpenCluster {
   /** With the members that were found, where a file names pods or containers. */

@@ -1,11 +1,11 @@
 /** What `quorate serve` reads of the runs and rehearsals of a cluster, whoever has made them. */
-import { lockingRuns } from "../../adapters/records/folder-lock.js";
-import type { RunEvent } from "../../engine/apply/events.js";
-import { parseJournal } from "../../engine/apply/journal.js";
-import { readJournals } from "../run/journals.js";
-import { lastRehearsals } from "../run/last-rehearsals.js";
-import { lockHolders } from "../run/locking.js";
-import type { OpenCluster } from "./open-cluster.js";
+import { lockingRuns } from "../../adapters/records/folder-lock.ts";
+import type { RunEvent } from "../../engine/apply/events.ts";
+import { parseJournal } from "../../engine/apply/journal.ts";
+import { readJournals } from "../run/journals.ts";
+import { lastRehearsals } from "../run/last-rehearsals.ts";
+import { lockHolders } from "../run/locking.ts";
+import type { OpenCluster } from "./open-cluster.ts";
 
 export async function runsWithLock({ hosts, world }: OpenCluster): Promise<string[]> {
   if (hosts === undefined) return lockingRuns(await world.recordsFolder());

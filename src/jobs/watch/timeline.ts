@@ -1,17 +1,17 @@
 /** Reads the timeline of each backup location. */
-import type { Vault } from "../../adapters/vault/vault.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import { readChain } from "../../data/archive/chain.js";
-import { endTime } from "../../data/archive/read-segment.js";
-import { measureChains } from "../../data/archive/remove-chain.js";
-import { isUsable, type Backup, type Catalogue } from "../../data/backup/backup.js";
-import { hasAccepted } from "../../data/backup/histories.js";
-import { ownAndEarlier } from "../../data/backup/owner.js";
-import { restorePointsIn } from "../../data/backup/restore-points.js";
-import type { RestorePoint } from "../../data/backup/retention.js";
-import type { Store } from "../../data/backup/store.js";
-import { succeeds } from "../../data/backup/namesakes.js";
-import type { ArchivedSpan, BackupMark, LocationTimeline } from "./timeline-types.js";
+import type { Vault } from "../../adapters/vault/vault.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { readChain } from "../../data/archive/chain.ts";
+import { endTime } from "../../data/archive/read-segment.ts";
+import { measureChains } from "../../data/archive/remove-chain.ts";
+import { isUsable, type Backup, type Catalogue } from "../../data/backup/backup.ts";
+import { hasAccepted } from "../../data/backup/histories.ts";
+import { ownAndEarlier } from "../../data/backup/owner.ts";
+import { restorePointsIn } from "../../data/backup/restore-points.ts";
+import type { RestorePoint } from "../../data/backup/retention.ts";
+import type { Store } from "../../data/backup/store.ts";
+import { succeeds } from "../../data/backup/namesakes.ts";
+import type { ArchivedSpan, BackupMark, LocationTimeline } from "./timeline-types.ts";
 
 /** More cannot be told apart on one axis. */
 const slots = 300;

@@ -2,19 +2,19 @@
  * Bitnami's image, in its chart or as a container. Its start script deletes the data of a member that was removed, and
  * takes only a wholly empty data directory for a new member.
  */
-import { onlyIf } from "../../base/errors/advice.js";
-import type { Remedy, RemedyOf } from "../../base/errors/remedy.js";
-import { compose, onVolumesOfService } from "../compose/platform.js";
-import { docker, onVolumes } from "../docker/platform.js";
-import { stampOf } from "../plain/data.js";
-import { leaveCluster } from "../plain/members.js";
-import type { Platform } from "../platform.js";
-import { hasBitnamisImage } from "../signs.js";
-import { memberAt, type Site, type SiteMember } from "../site.js";
-import { etcdctlIn, statefulSet } from "../statefulset/platform.js";
-import { contextOf, holdPods, kubectl, namespaceOf, onClaim, podName, setIn, setName } from "../statefulset/pods.js";
-import { swarm } from "../swarm/platform.js";
-import { joinedWord, known, line, say } from "../words.js";
+import { onlyIf } from "../../base/errors/advice.ts";
+import type { Remedy, RemedyOf } from "../../base/errors/remedy.ts";
+import { compose, onVolumesOfService } from "../compose/platform.ts";
+import { docker, onVolumes } from "../docker/platform.ts";
+import { stampOf } from "../plain/data.ts";
+import { leaveCluster } from "../plain/members.ts";
+import type { Platform } from "../platform.ts";
+import { hasBitnamisImage } from "../signs.ts";
+import { memberAt, type Site, type SiteMember } from "../site.ts";
+import { etcdctlIn, statefulSet } from "../statefulset/platform.ts";
+import { contextOf, holdPods, kubectl, namespaceOf, onClaim, podName, setIn, setName } from "../statefulset/pods.ts";
+import { swarm } from "../swarm/platform.ts";
+import { joinedWord, known, line, say } from "../words.ts";
 
 const hasImage = ({ members }: Site): boolean => members.some(hasBitnamisImage);
 

@@ -1,15 +1,15 @@
 /** Services of Docker Compose. Where only a log is known, their commands are run in the directory of the Compose file. */
-import { namesText } from "../../base/errors/advice.js";
-import type { Command, Remedy } from "../../base/errors/remedy.js";
-import { containerOf, docker, engineOf, onVolumes } from "../docker/platform.js";
-import { dataPathsInside, doubledMebibytes, restoreInPlace } from "../plain/data.js";
-import { numericUser, ownerCommands } from "../plain/owner.js";
-import type { Platform } from "../platform.js";
-import { flagsInside, isInPod, isWrappedBy, memberToAsk, peerHostOf } from "../signs.js";
-import { memberAt, membersAt, type Site, type SiteMember } from "../site.js";
-import { everyOf, inTurn, known, line, membersText, say, type Word } from "../words.js";
-import { raisedCores } from "../plain/cpu-limit.js";
-import { awaited, canCopyAfterStop, copyOut, once, pauseNotice, volumeFirst } from "../plain/volume.js";
+import { namesText } from "../../base/errors/advice.ts";
+import type { Command, Remedy } from "../../base/errors/remedy.ts";
+import { containerOf, docker, engineOf, onVolumes } from "../docker/platform.ts";
+import { dataPathsInside, doubledMebibytes, restoreInPlace } from "../plain/data.ts";
+import { numericUser, ownerCommands } from "../plain/owner.ts";
+import type { Platform } from "../platform.ts";
+import { flagsInside, isInPod, isWrappedBy, memberToAsk, peerHostOf } from "../signs.ts";
+import { memberAt, membersAt, type Site, type SiteMember } from "../site.ts";
+import { everyOf, inTurn, known, line, membersText, say, type Word } from "../words.ts";
+import { raisedCores } from "../plain/cpu-limit.ts";
+import { awaited, canCopyAfterStop, copyOut, once, pauseNotice, volumeFirst } from "../plain/volume.ts";
 
 export const compose: Platform = {
   id: "compose",

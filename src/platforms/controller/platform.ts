@@ -1,11 +1,11 @@
 /** Pods of an operator or another controller. It would undo a repair, so each is left to it. */
-import type { Remedy } from "../../base/errors/remedy.js";
-import type { Platform } from "../platform.js";
-import { memberToAsk } from "../signs.js";
-import type { Site } from "../site.js";
-import { etcdctlIn, statefulSet } from "../statefulset/platform.js";
-import { kubectl } from "../statefulset/pods.js";
-import { known, say } from "../words.js";
+import type { Remedy } from "../../base/errors/remedy.ts";
+import type { Platform } from "../platform.ts";
+import { memberToAsk } from "../signs.ts";
+import type { Site } from "../site.ts";
+import { etcdctlIn, statefulSet } from "../statefulset/platform.ts";
+import { kubectl } from "../statefulset/pods.ts";
+import { known, say } from "../words.ts";
 
 export const controller: Platform = {
   id: "controller",

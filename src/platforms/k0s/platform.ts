@@ -1,10 +1,10 @@
 /** k0s runs etcd as a child of its controller. It writes etcd's flags, issues its certificates, and joins by a token. */
-import type { ByHand, Command, Remedy, RemedyOf } from "../../base/errors/remedy.js";
-import { restoreInPlace, stampOf } from "../plain/data.js";
-import type { Platform } from "../platform.js";
-import { isWrappedBy, pathsOf, peerHostOf } from "../signs.js";
-import { memberAt, type Site, type SiteMember } from "../site.js";
-import { everyOf, inTurn, known, line, membersText, say, type Word } from "../words.js";
+import type { ByHand, Command, Remedy, RemedyOf } from "../../base/errors/remedy.ts";
+import { restoreInPlace, stampOf } from "../plain/data.ts";
+import type { Platform } from "../platform.ts";
+import { isWrappedBy, pathsOf, peerHostOf } from "../signs.ts";
+import { memberAt, type Site, type SiteMember } from "../site.ts";
+import { everyOf, inTurn, known, line, membersText, say, type Word } from "../words.ts";
 
 const usualRoot = "/var/lib/k0s";
 const unit = "k0scontroller";

@@ -1,6 +1,6 @@
 import { join } from "node:path";
-import type { MemberSpec, SuppliedPair } from "../../cluster-file/spec.js";
-import type { NodeCertificates } from "../platform.js";
+import type { MemberSpec, SuppliedPair } from "../../cluster-file/spec.ts";
+import type { NodeCertificates } from "../platform.ts";
 
 /** Where kubeadm keeps the certificates of etcd and its clients on a node. */
 export function nodeCertificates({ paths: { certificates } }: Pick<MemberSpec, "paths">): NodeCertificates {

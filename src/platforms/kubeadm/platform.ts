@@ -1,13 +1,13 @@
 /** kubeadm's static pods. kubeadm keeps their versions, settings, certificates and nodes. */
-import { byHand } from "../../base/errors/advice.js";
-import type { Remedy } from "../../base/errors/remedy.js";
-import { byVerbs } from "../own/platform.js";
-import type { Platform } from "../platform.js";
-import type { Site } from "../site.js";
-import { line, say } from "../words.js";
-import { nodeCertificates } from "./certificate-files.js";
-import { ways } from "./ways.js";
-import { byHandOnNodes, etcdctlInPod, isNode } from "./without-file.js";
+import { byHand } from "../../base/errors/advice.ts";
+import type { Remedy } from "../../base/errors/remedy.ts";
+import { byVerbs } from "../own/platform.ts";
+import type { Platform } from "../platform.ts";
+import type { Site } from "../site.ts";
+import { line, say } from "../words.ts";
+import { nodeCertificates } from "./certificate-files.ts";
+import { ways } from "./ways.ts";
+import { byHandOnNodes, etcdctlInPod, isNode } from "./without-file.ts";
 
 export const kubeadm: Platform = {
   id: "kubeadm",

@@ -1,7 +1,7 @@
 /** How kubeadm changes what it keeps. */
-import { byHand, etcdctl, quorate, withBlank } from "../../base/errors/advice.js";
-import type { ByHand, Topic } from "../../base/errors/remedy.js";
-import { kubeadmCommand as kubeadm, kubeadmWays } from "../../cluster-file/kubeadm.js";
+import { byHand, etcdctl, quorate, withBlank } from "../../base/errors/advice.ts";
+import type { ByHand, Topic } from "../../base/errors/remedy.ts";
+import { kubeadmCommand as kubeadm, kubeadmWays } from "../../cluster-file/kubeadm.ts";
 
 export const ways: Readonly<Record<Topic, ByHand>> = {
   ...kubeadmWays,

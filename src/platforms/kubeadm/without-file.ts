@@ -1,11 +1,11 @@
 /** kubeadm's nodes as logs and endpoints show them, and their repairs by hand. */
-import type { Command, Remedy } from "../../base/errors/remedy.js";
-import { kubeadmPaths } from "../../cluster-file/kubeadm.js";
-import { byPreset } from "../plain/platform.js";
-import { memberToAsk } from "../signs.js";
-import { memberAt, type Site, type SiteMember } from "../site.js";
-import { inStaticPod } from "../static-pod.js";
-import { everyOf, known, line, say } from "../words.js";
+import type { Command, Remedy } from "../../base/errors/remedy.ts";
+import { kubeadmPaths } from "../../cluster-file/kubeadm.ts";
+import { byPreset } from "../plain/platform.ts";
+import { memberToAsk } from "../signs.ts";
+import { memberAt, type Site, type SiteMember } from "../site.ts";
+import { inStaticPod } from "../static-pod.ts";
+import { everyOf, known, line, say } from "../words.ts";
 
 const { manifest, certificates } = kubeadmPaths;
 

@@ -1,8 +1,8 @@
 /** The repairs of certificates, which depend on who issues them. */
-import { byHand, onlyIf, otherwise, quorate } from "../../base/errors/advice.js";
-import type { Remedy, RemedyOf } from "../../base/errors/remedy.js";
-import type { Site } from "../site.js";
-import { say } from "../words.js";
+import { byHand, onlyIf, otherwise, quorate } from "../../base/errors/advice.ts";
+import type { Remedy, RemedyOf } from "../../base/errors/remedy.ts";
+import type { Site } from "../site.ts";
+import { say } from "../words.ts";
 
 type OfCertificates = RemedyOf<"renew-certificates" | "add-certificate-address" | "replace-ca">;
 

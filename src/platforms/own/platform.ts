@@ -1,10 +1,10 @@
 /** The members that quorate runs from a cluster file. Its verbs are their repairs. */
-import { byHand, namesText, quorate } from "../../base/errors/advice.js";
-import type { Command, Remedy } from "../../base/errors/remedy.js";
-import type { Platform } from "../platform.js";
-import { memberAt, type Site } from "../site.js";
-import { known, line, say } from "../words.js";
-import { certificateWay } from "./certificates.js";
+import { byHand, namesText, quorate } from "../../base/errors/advice.ts";
+import type { Command, Remedy } from "../../base/errors/remedy.ts";
+import type { Platform } from "../platform.ts";
+import { memberAt, type Site } from "../site.ts";
+import { known, line, say } from "../words.ts";
+import { certificateWay } from "./certificates.ts";
 
 export const own: Platform = {
   id: "quorate",

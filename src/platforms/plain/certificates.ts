@@ -1,11 +1,11 @@
 /** New certificates where their issuer is not known. OpenSSL signs the old ones again, so keys and names stay. */
-import type { Remedy, RemedyOf } from "../../base/errors/remedy.js";
-import { isIpHost } from "../../cluster-file/any-address.js";
-import { isInContainer, isInPod } from "../signs.js";
-import { memberAt, membersAt, type Site, type SiteMember } from "../site.js";
-import { known, line, membersText, say, type Word } from "../words.js";
-import { quorate } from "../../base/errors/advice.js";
-import { replaceSelfMade } from "./self-made.js";
+import type { Remedy, RemedyOf } from "../../base/errors/remedy.ts";
+import { isIpHost } from "../../cluster-file/any-address.ts";
+import { isInContainer, isInPod } from "../signs.ts";
+import { memberAt, membersAt, type Site, type SiteMember } from "../site.ts";
+import { known, line, membersText, say, type Word } from "../words.ts";
+import { quorate } from "../../base/errors/advice.ts";
+import { replaceSelfMade } from "./self-made.ts";
 
 interface CertificateFiles {
   readonly certificate: Word;

@@ -1,9 +1,9 @@
 /** With --config-file, etcd ignores all other flags and its variables. So a setting has to be changed in that file. */
-import { namesText } from "../../base/errors/advice.js";
-import type { Remedy, RemedyOf } from "../../base/errors/remedy.js";
-import { tlsKeys } from "../../cluster-file/flags/tls-keys.js";
-import { membersAt, type Site, type SiteMember } from "../site.js";
-import { membersText, say } from "../words.js";
+import { namesText } from "../../base/errors/advice.ts";
+import type { Remedy, RemedyOf } from "../../base/errors/remedy.ts";
+import { tlsKeys } from "../../cluster-file/flags/tls-keys.ts";
+import { membersAt, type Site, type SiteMember } from "../site.ts";
+import { membersText, say } from "../words.ts";
 
 type FlagChange = RemedyOf<"set-flags"> | RemedyOf<"remove-flags">;
 

@@ -1,7 +1,7 @@
-import type { Remedy, RemedyOf } from "../../base/errors/remedy.js";
-import { isInContainer, isInPod } from "../signs.js";
-import { memberAt, type Site } from "../site.js";
-import { known, line, say } from "../words.js";
+import type { Remedy, RemedyOf } from "../../base/errors/remedy.ts";
+import { isInContainer, isInPod } from "../signs.ts";
+import { memberAt, type Site } from "../site.ts";
+import { known, line, say } from "../words.ts";
 
 /** Twice the limit, in whole cores. */
 export const raisedCores = ({ limitCores }: RemedyOf<"raise-cpu">): number => Math.ceil(2 * limitCores);

@@ -1,9 +1,9 @@
 /** Steps on a member's data directory. None of them deletes anything. */
-import { command, withBlank } from "../../base/errors/advice.js";
-import type { Remedy } from "../../base/errors/remedy.js";
-import type { Site, SiteMember } from "../site.js";
-import { everyOf, joinedWord, known, say, type Word } from "../words.js";
-import { initialCluster } from "./members.js";
+import { command, withBlank } from "../../base/errors/advice.ts";
+import type { Remedy } from "../../base/errors/remedy.ts";
+import type { Site, SiteMember } from "../site.ts";
+import { everyOf, joinedWord, known, say, type Word } from "../words.ts";
+import { initialCluster } from "./members.ts";
 
 /** Such as "20260301-120000", so that a second repair does not meet the name of the first. */
 export const stampOf = ({ at }: Site): string =>

@@ -1,7 +1,7 @@
 /** Edits of the owner's files in words. Their texts are quoted as for a shell, so that each has a clear end. */
-import { adviceWord } from "../../base/errors/advice.js";
-import type { LineEdit, Remedy, RemedyOf } from "../../base/errors/remedy.js";
-import { say } from "../words.js";
+import { adviceWord } from "../../base/errors/advice.ts";
+import type { LineEdit, Remedy, RemedyOf } from "../../base/errors/remedy.ts";
+import { say } from "../words.ts";
 
 export const editFiles = ({ member, edits }: RemedyOf<"edit-files">): Remedy[] =>
   edits.map((edit, index) => say`${index === 0 ? `on the host of ${member}, ` : ""}${editText(edit)}`);

@@ -1,8 +1,8 @@
 /** Changes of the member list with etcdctl, as etcd's guide to runtime reconfiguration has them. */
-import { withBlank } from "../../base/errors/advice.js";
-import type { Command, Remedy, RemedyOf } from "../../base/errors/remedy.js";
-import { memberAt, membersAt, type Site, type SiteMember } from "../site.js";
-import { known, line, say, textOf, type Word } from "../words.js";
+import { withBlank } from "../../base/errors/advice.ts";
+import type { Command, Remedy, RemedyOf } from "../../base/errors/remedy.ts";
+import { memberAt, membersAt, type Site, type SiteMember } from "../site.ts";
+import { known, line, say, textOf, type Word } from "../words.ts";
 
 /** etcdctl at the endpoint of another member. */
 const elsewhere = ({ name }: SiteMember, ...args: readonly Word[]): Command => ({

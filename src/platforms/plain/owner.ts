@@ -1,8 +1,8 @@
 /** Gives a member's data to the user that runs etcd. */
-import type { Command, Remedy, RemedyOf } from "../../base/errors/remedy.js";
-import { isInContainer, isInPod } from "../signs.js";
-import { memberAt, type Site, type SiteMember } from "../site.js";
-import { known, line, say, type Word } from "../words.js";
+import type { Command, Remedy, RemedyOf } from "../../base/errors/remedy.ts";
+import { isInContainer, isInPod } from "../signs.ts";
+import { memberAt, type Site, type SiteMember } from "../site.ts";
+import { known, line, say, type Word } from "../words.ts";
 
 /** As lists of words, for wherever the directory can be reached. */
 export function ownerCommands({ directory, isMissing }: RemedyOf<"own-data">, user: Word): Word[][] {

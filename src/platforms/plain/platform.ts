@@ -1,18 +1,18 @@
 /** etcd that is run by something unknown. Its way is that of every platform, as far as that has none of its own. */
-import { command, etcdctl, namesText, quorate, withBlank } from "../../base/errors/advice.js";
-import type { Spoken } from "../../base/errors/instructions.js";
-import type { ByHand, Command, Remedy, RemedyOf } from "../../base/errors/remedy.js";
-import { size } from "../../base/files/size-text.js";
-import type { Platform } from "../platform.js";
-import { hasTwoVoters, memberAt, type Site } from "../site.js";
-import { known, line, membersText, say } from "../words.js";
-import { addAddress, renewCa, renewCertificates } from "./certificates.js";
-import { liftCpuLimit } from "./cpu-limit.js";
-import { copyData, restore, setDataAside } from "./data.js";
-import { editFiles } from "./edit-files.js";
-import { addMember, recover, promoteMember, removeForGood, replaceMember, setPeerUrls } from "./members.js";
-import { ownData } from "./owner.js";
-import { addVolumeByBackup } from "./volume.js";
+import { command, etcdctl, namesText, quorate, withBlank } from "../../base/errors/advice.ts";
+import type { Spoken } from "../../base/errors/instructions.ts";
+import type { ByHand, Command, Remedy, RemedyOf } from "../../base/errors/remedy.ts";
+import { size } from "../../base/files/size-text.ts";
+import type { Platform } from "../platform.ts";
+import { hasTwoVoters, memberAt, type Site } from "../site.ts";
+import { known, line, membersText, say } from "../words.ts";
+import { addAddress, renewCa, renewCertificates } from "./certificates.ts";
+import { liftCpuLimit } from "./cpu-limit.ts";
+import { copyData, restore, setDataAside } from "./data.ts";
+import { editFiles } from "./edit-files.ts";
+import { addMember, recover, promoteMember, removeForGood, replaceMember, setPeerUrls } from "./members.ts";
+import { ownData } from "./owner.ts";
+import { addVolumeByBackup } from "./volume.ts";
 
 export const plain: Platform = { id: "plain", name: "plain etcd", recognizes: () => true, translate: () => undefined };
 

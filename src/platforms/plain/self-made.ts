@@ -1,10 +1,10 @@
 /** Certificates that etcd has made itself, with --auto-tls. It makes new ones only at a start that finds none. */
-import { command } from "../../base/errors/advice.js";
-import type { Remedy } from "../../base/errors/remedy.js";
-import { isInContainer, isInPod } from "../signs.js";
-import type { Site, SiteMember } from "../site.js";
-import { say } from "../words.js";
-import { absoluteDataDir, stampOf } from "./data.js";
+import { command } from "../../base/errors/advice.ts";
+import type { Remedy } from "../../base/errors/remedy.ts";
+import { isInContainer, isInPod } from "../signs.ts";
+import type { Site, SiteMember } from "../site.ts";
+import { say } from "../words.ts";
+import { absoluteDataDir, stampOf } from "./data.ts";
 
 /** A running etcd reads the files at each handshake, so its restart follows at once. */
 export function replaceSelfMade(members: readonly SiteMember[], site: Site): Remedy[] {

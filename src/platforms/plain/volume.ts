@@ -1,11 +1,11 @@
 /** Gives a volume to members whose data is in their containers. The data is saved first, since that takes new ones. */
-import { namesText, onlyIf, quorate } from "../../base/errors/advice.js";
-import type { Command, Remedy } from "../../base/errors/remedy.js";
-import { initialMembers } from "../../cluster-file/flags/initial-cluster.js";
-import { hasBitnamisImage, isInPod } from "../signs.js";
-import { membersAt, type Site, type SiteMember } from "../site.js";
-import { joinedWord, known, line, say, textOf, type Word } from "../words.js";
-import { userIdOf } from "./owner.js";
+import { namesText, onlyIf, quorate } from "../../base/errors/advice.ts";
+import type { Command, Remedy } from "../../base/errors/remedy.ts";
+import { initialMembers } from "../../cluster-file/flags/initial-cluster.ts";
+import { hasBitnamisImage, isInPod } from "../signs.ts";
+import { membersAt, type Site, type SiteMember } from "../site.ts";
+import { joinedWord, known, line, say, textOf, type Word } from "../words.ts";
+import { userIdOf } from "./owner.ts";
 
 /** Where no copy can be made after a stop, a backup carries the data over. */
 export function addVolumeByBackup(names: readonly string[], site: Site): Remedy[] {

@@ -1,6 +1,6 @@
 /** Where k3s and RKE2 keep their files. */
-import { pathsOf } from "../signs.js";
-import type { Site } from "../site.js";
+import { pathsOf } from "../signs.ts";
+import type { Site } from "../site.ts";
 
 export type Program = "k3s" | "rke2";
 

@@ -1,10 +1,10 @@
 /** One server of k3s or RKE2 goes on alone, from its data or a snapshot, and the others join it. */
-import type { ByHand, Remedy, RemedyOf } from "../../base/errors/remedy.js";
-import { stampOf } from "../plain/data.js";
-import { initialCluster, othersRejoin } from "../plain/members.js";
-import { memberAt, type Site } from "../site.js";
-import { joinedWord, known, line, say, type Word } from "../words.js";
-import type { Layout } from "./layout.js";
+import type { ByHand, Remedy, RemedyOf } from "../../base/errors/remedy.ts";
+import { stampOf } from "../plain/data.ts";
+import { initialCluster, othersRejoin } from "../plain/members.ts";
+import { memberAt, type Site } from "../site.ts";
+import { joinedWord, known, line, say, type Word } from "../words.ts";
+import type { Layout } from "./layout.ts";
 
 export function recover(survivor: string | undefined, site: Site, layout: Layout): Remedy[] {
   const name = survivor ?? "the member with the newest data";

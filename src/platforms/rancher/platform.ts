@@ -1,15 +1,15 @@
 /** k3s and RKE2, which share their code. They write etcd's settings, issue its certificates and add its members. */
-import type { ByHand, Command, Remedy, RemedyOf } from "../../base/errors/remedy.js";
-import { stampOf } from "../plain/data.js";
-import { leaveCluster } from "../plain/members.js";
-import { byPreset } from "../plain/platform.js";
-import type { Platform } from "../platform.js";
-import { isInContainer, isWrappedBy, memberToAsk, pathsOf, peerHostOf } from "../signs.js";
-import { memberAt, type Site, type SiteMember } from "../site.js";
-import { inStaticPod } from "../static-pod.js";
-import { everyOf, inTurn, joinedWord, known, line, membersText, say, type Word } from "../words.js";
-import { layoutOf, type Layout, type Program } from "./layout.js";
-import { recover, restore } from "./new-cluster.js";
+import type { ByHand, Command, Remedy, RemedyOf } from "../../base/errors/remedy.ts";
+import { stampOf } from "../plain/data.ts";
+import { leaveCluster } from "../plain/members.ts";
+import { byPreset } from "../plain/platform.ts";
+import type { Platform } from "../platform.ts";
+import { isInContainer, isWrappedBy, memberToAsk, pathsOf, peerHostOf } from "../signs.ts";
+import { memberAt, type Site, type SiteMember } from "../site.ts";
+import { inStaticPod } from "../static-pod.ts";
+import { everyOf, inTurn, joinedWord, known, line, membersText, say, type Word } from "../words.ts";
+import { layoutOf, type Layout, type Program } from "./layout.ts";
+import { recover, restore } from "./new-cluster.ts";
 
 const platformOf = (program: Program, name: string): Platform => ({
   id: program,

@@ -1,16 +1,16 @@
 /** The pods of a StatefulSet. They share their settings, and kubelet starts one again that has stopped. */
-import { namesText } from "../../base/errors/advice.js";
-import type { Command, Remedy } from "../../base/errors/remedy.js";
-import { qualifiedHelperImage } from "../../cluster-file/busybox-image.js";
-import { dataPathsInside, doubledMebibytes, restoreInPlace } from "../plain/data.js";
-import { numericUser, ownerCommands } from "../plain/owner.js";
-import type { Platform } from "../platform.js";
-import { flagsInside, memberToAsk } from "../signs.js";
-import { memberAt, type Site, type SiteMember } from "../site.js";
-import { everyOf, inTurn, joinedWord, say } from "../words.js";
-import { holdPods, kubectl, onClaim, otherImage, podName, podOf, setIn, setName, type Volume } from "./pods.js";
-import { raisedCores } from "../plain/cpu-limit.js";
-import { volumeFirst } from "../plain/volume.js";
+import { namesText } from "../../base/errors/advice.ts";
+import type { Command, Remedy } from "../../base/errors/remedy.ts";
+import { qualifiedHelperImage } from "../../cluster-file/busybox-image.ts";
+import { dataPathsInside, doubledMebibytes, restoreInPlace } from "../plain/data.ts";
+import { numericUser, ownerCommands } from "../plain/owner.ts";
+import type { Platform } from "../platform.ts";
+import { flagsInside, memberToAsk } from "../signs.ts";
+import { memberAt, type Site, type SiteMember } from "../site.ts";
+import { everyOf, inTurn, joinedWord, say } from "../words.ts";
+import { holdPods, kubectl, onClaim, otherImage, podName, podOf, setIn, setName, type Volume } from "./pods.ts";
+import { raisedCores } from "../plain/cpu-limit.ts";
+import { volumeFirst } from "../plain/volume.ts";
 
 export const statefulSet: Platform = {
   id: "statefulset",

@@ -1,9 +1,9 @@
 /** The pods of a StatefulSet by their DNS names, and kubectl's commands for them. */
-import type { Command, Remedy } from "../../base/errors/remedy.js";
-import { qualifiedHelperImage, usualHelperImage } from "../../cluster-file/busybox-image.js";
-import { isInPod, peerHostOf } from "../signs.js";
-import type { Site, SiteMember } from "../site.js";
-import { joinedWord, known, line, say, textOf, type Word } from "../words.js";
+import type { Command, Remedy } from "../../base/errors/remedy.ts";
+import { qualifiedHelperImage, usualHelperImage } from "../../cluster-file/busybox-image.ts";
+import { isInPod, peerHostOf } from "../signs.ts";
+import type { Site, SiteMember } from "../site.ts";
+import { joinedWord, known, line, say, textOf, type Word } from "../words.ts";
 
 export interface Pod {
   readonly name: string;

@@ -1,15 +1,15 @@
 /** Services of Docker Swarm. It replaces a container that ends, so a member is stopped and changed through its service. */
-import { namesText, quorate } from "../../base/errors/advice.js";
-import type { Command, Remedy } from "../../base/errors/remedy.js";
-import { stoppingConstraint } from "../../cluster-file/swarm-task.js";
-import { docker, volumesOf } from "../docker/platform.js";
-import { raisedCores } from "../plain/cpu-limit.js";
-import { doubledMebibytes, stampOf } from "../plain/data.js";
-import { userIdOf } from "../plain/owner.js";
-import { volumeFirst } from "../plain/volume.js";
-import type { Platform } from "../platform.js";
-import { memberAt, type Site, type SiteMember } from "../site.js";
-import { everyOf, inTurn, joinedWord, known, line, membersText, say, type Word } from "../words.js";
+import { namesText, quorate } from "../../base/errors/advice.ts";
+import type { Command, Remedy } from "../../base/errors/remedy.ts";
+import { stoppingConstraint } from "../../cluster-file/swarm-task.ts";
+import { docker, volumesOf } from "../docker/platform.ts";
+import { raisedCores } from "../plain/cpu-limit.ts";
+import { doubledMebibytes, stampOf } from "../plain/data.ts";
+import { userIdOf } from "../plain/owner.ts";
+import { volumeFirst } from "../plain/volume.ts";
+import type { Platform } from "../platform.ts";
+import { memberAt, type Site, type SiteMember } from "../site.ts";
+import { everyOf, inTurn, joinedWord, known, line, membersText, say, type Word } from "../words.ts";
 
 export const swarm: Platform = {
   id: "swarm",

@@ -1,11 +1,11 @@
 /** A systemd unit that is not quorate's. */
-import { namesText } from "../../base/errors/advice.js";
-import type { Remedy } from "../../base/errors/remedy.js";
-import { doubledMebibytes, restoreInPlace } from "../plain/data.js";
-import type { Platform } from "../platform.js";
-import { isInContainer, isInPod, isWrappedBy } from "../signs.js";
-import { memberAt, type Site, type SiteMember } from "../site.js";
-import { everyOf, inTurn, known, line, membersText, say, type Word } from "../words.js";
+import { namesText } from "../../base/errors/advice.ts";
+import type { Remedy } from "../../base/errors/remedy.ts";
+import { doubledMebibytes, restoreInPlace } from "../plain/data.ts";
+import type { Platform } from "../platform.ts";
+import { isInContainer, isInPod, isWrappedBy } from "../signs.ts";
+import { memberAt, type Site, type SiteMember } from "../site.ts";
+import { everyOf, inTurn, known, line, membersText, say, type Word } from "../words.ts";
 
 export const systemd: Platform = {
   id: "systemd",

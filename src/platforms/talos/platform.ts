@@ -1,10 +1,10 @@
 /** Talos has no shell. talosctl reaches its nodes, which write etcd's settings, issue its certificates and join. */
-import type { Command, Remedy } from "../../base/errors/remedy.js";
-import { stampOf } from "../plain/data.js";
-import type { Platform } from "../platform.js";
-import { isWrappedBy, memberToAsk, pathsOf, peerHostOf } from "../signs.js";
-import { memberAt, type Site, type SiteMember } from "../site.js";
-import { everyOf, inTurn, joinedWord, known, line, membersText, say, type Word } from "../words.js";
+import type { Command, Remedy } from "../../base/errors/remedy.ts";
+import { stampOf } from "../plain/data.ts";
+import type { Platform } from "../platform.ts";
+import { isWrappedBy, memberToAsk, pathsOf, peerHostOf } from "../signs.ts";
+import { memberAt, type Site, type SiteMember } from "../site.ts";
+import { everyOf, inTurn, joinedWord, known, line, membersText, say, type Word } from "../words.ts";
 
 export const talos: Platform = {
   id: "talos",

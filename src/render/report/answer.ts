@@ -1,8 +1,8 @@
 /** The diagnosis in a report: the causes first, then what is over, and what was not seen. */
 import { html } from "hono/html";
-import type { Diagnosis } from "../../engine/diagnosis/diagnosis.js";
-import type { Finding } from "../../engine/diagnosis/finding.js";
-import { card, facts, lines, message, table, timeText, type Content, type Markup } from "./markup.js";
+import type { Diagnosis } from "../../engine/diagnosis/diagnosis.ts";
+import type { Finding } from "../../engine/diagnosis/finding.ts";
+import { card, facts, lines, message, table, timeText, type Content, type Markup } from "./markup.ts";
 
 const signs = { good: "✓", warn: "▲", bad: "✕", dim: "○" } as const;
 

@@ -1,8 +1,8 @@
 /** A report as one HTML file that loads nothing. Pure. */
 import { createHash } from "node:crypto";
 import { html, raw } from "hono/html";
-import { printable } from "../printable.js";
-import type { Content } from "./markup.js";
+import { printable } from "../printable.ts";
+import type { Content } from "./markup.ts";
 
 /** Files of the page. They are trusted, and put into the report as they are. */
 export interface ReportAssets {

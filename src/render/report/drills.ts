@@ -1,12 +1,12 @@
 /** The report of `drill --html`: one file that needs nothing else. Pure. */
 import { html } from "hono/html";
-import type { DrillReport, DrillTimeline, LeftOutDrill } from "../../adapters/records/drill-report.js";
-import { drillName } from "../../cluster-file/drill.js";
-import { drillCharts, markLooks } from "../drill-charts.js";
-import { drillFigures, drillsSummary, drillTitle, resultText, verdictText } from "../drill-text.js";
-import { elapsed } from "../duration.js";
-import { documentOf, type ReportAssets } from "./document.js";
-import { card, chart, facts, message, remark, table, timeText, type Content, type Markup } from "./markup.js";
+import type { DrillReport, DrillTimeline, LeftOutDrill } from "../../adapters/records/drill-report.ts";
+import { drillName } from "../../cluster-file/drill.ts";
+import { drillCharts, markLooks } from "../drill-charts.ts";
+import { drillFigures, drillsSummary, drillTitle, resultText, verdictText } from "../drill-text.ts";
+import { elapsed } from "../duration.ts";
+import { documentOf, type ReportAssets } from "./document.ts";
+import { card, chart, facts, message, remark, table, timeText, type Content, type Markup } from "./markup.ts";
 
 export interface DrillSeries {
   readonly cluster: string;

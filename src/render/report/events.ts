@@ -1,9 +1,9 @@
 /** One chart for each kind of event in the logs, all with the same time axis. */
-import type { ClusterEvidence } from "../../engine/diagnosis/evidence/cluster-evidence.js";
-import type { LogEvent } from "../../engine/diagnosis/evidence/log-evidence.js";
-import { everyPattern } from "../../engine/diagnosis/evidence/log/every-pattern.js";
-import type { ChartSeries } from "../chart-data.js";
-import { chart, type Markup } from "./markup.js";
+import type { ClusterEvidence } from "../../engine/diagnosis/evidence/cluster-evidence.ts";
+import type { LogEvent } from "../../engine/diagnosis/evidence/log-evidence.ts";
+import { everyPattern } from "../../engine/diagnosis/evidence/log/every-pattern.ts";
+import type { ChartSeries } from "../chart-data.ts";
+import { chart, type Markup } from "./markup.ts";
 
 const periods = 24;
 const shortestPeriodMs = 1_000;

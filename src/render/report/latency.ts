@@ -6,10 +6,10 @@ import {
   intervalMs,
   quantileBounds,
   type Histogram,
-} from "../../engine/diagnosis/judges/metrics.js";
-import type { ClusterEvidence, MemberEvidence } from "../../engine/diagnosis/evidence/cluster-evidence.js";
-import type { ChartSeries } from "../chart-data.js";
-import { card, chart, charts, remark, table, type Content, type Markup } from "./markup.js";
+} from "../../engine/diagnosis/judges/metrics.ts";
+import type { ClusterEvidence, MemberEvidence } from "../../engine/diagnosis/evidence/cluster-evidence.ts";
+import type { ChartSeries } from "../chart-data.ts";
+import { card, chart, charts, remark, table, type Content, type Markup } from "./markup.ts";
 
 type Measure = (member: MemberEvidence) => Histogram | undefined;
 

@@ -1,6 +1,6 @@
 /** The parts of a report. Every text goes through `html`, which escapes it. */
 import { html } from "hono/html";
-import type { ChartData } from "../chart-data.js";
+import type { ChartData } from "../chart-data.ts";
 
 export type Markup = ReturnType<typeof html>;
 

@@ -1,8 +1,8 @@
 /** What each member showed, and the end of its log. */
 import { html } from "hono/html";
-import type { StatusEvidence } from "../../engine/diagnosis/evidence/api-evidence.js";
-import type { ClusterEvidence, MemberEvidence } from "../../engine/diagnosis/evidence/cluster-evidence.js";
-import { card, table, type Content, type Markup } from "./markup.js";
+import type { StatusEvidence } from "../../engine/diagnosis/evidence/api-evidence.ts";
+import type { ClusterEvidence, MemberEvidence } from "../../engine/diagnosis/evidence/cluster-evidence.ts";
+import { card, table, type Content, type Markup } from "./markup.ts";
 
 export const statusOf = ({ api }: MemberEvidence): StatusEvidence | undefined =>
   api?.state === "serving" ? api : undefined;

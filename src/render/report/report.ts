@@ -1,13 +1,13 @@
 /** The report of `doctor --html`: one file that needs nothing else. Pure. */
-import type { Diagnosis } from "../../engine/diagnosis/diagnosis.js";
-import type { ClusterEvidence } from "../../engine/diagnosis/evidence/cluster-evidence.js";
-import { answer, findingsCard, notSeenCard } from "./answer.js";
-import { documentOf, type ReportAssets } from "./document.js";
-import { latencyCard } from "./latency.js";
-import { remark, timeText } from "./markup.js";
-import { logsCard, membersCard } from "./members.js";
-import { prefixesCard, quotaCard } from "./sizes.js";
-import { timelineCard } from "./timeline.js";
+import type { Diagnosis } from "../../engine/diagnosis/diagnosis.ts";
+import type { ClusterEvidence } from "../../engine/diagnosis/evidence/cluster-evidence.ts";
+import { answer, findingsCard, notSeenCard } from "./answer.ts";
+import { documentOf, type ReportAssets } from "./document.ts";
+import { latencyCard } from "./latency.ts";
+import { remark, timeText } from "./markup.ts";
+import { logsCard, membersCard } from "./members.ts";
+import { prefixesCard, quotaCard } from "./sizes.ts";
+import { timelineCard } from "./timeline.ts";
 
 export type { ReportAssets };
 

@@ -1,12 +1,12 @@
 /** The databases against their quota, and what fills them. */
 import { html } from "hono/html";
-import { count } from "../../base/errors/count.js";
-import type { NamedAmountEvidence, UsageEvidence } from "../../engine/diagnosis/evidence/api-evidence.js";
-import type { ClusterEvidence, MemberEvidence } from "../../engine/diagnosis/evidence/cluster-evidence.js";
-import type { ChartSeries } from "../chart-data.js";
-import { share, size } from "../size.js";
-import { card, chart, remark, table, type Content, type Markup } from "./markup.js";
-import { statusOf } from "./members.js";
+import { count } from "../../base/errors/count.ts";
+import type { NamedAmountEvidence, UsageEvidence } from "../../engine/diagnosis/evidence/api-evidence.ts";
+import type { ClusterEvidence, MemberEvidence } from "../../engine/diagnosis/evidence/cluster-evidence.ts";
+import type { ChartSeries } from "../chart-data.ts";
+import { share, size } from "../size.ts";
+import { card, chart, remark, table, type Content, type Markup } from "./markup.ts";
+import { statusOf } from "./members.ts";
 
 const mostRows = 12;
 

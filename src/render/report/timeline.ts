@@ -1,10 +1,10 @@
 /** What the members' logs show over time. */
 import { html } from "hono/html";
-import type { ClusterEvidence } from "../../engine/diagnosis/evidence/cluster-evidence.js";
-import { timelineOf } from "../../engine/diagnosis/evidence/timeline.js";
-import { entryText } from "../timeline-text.js";
-import { eventCharts } from "./events.js";
-import { card, charts, remark, table, timeText, type Content } from "./markup.js";
+import type { ClusterEvidence } from "../../engine/diagnosis/evidence/cluster-evidence.ts";
+import { timelineOf } from "../../engine/diagnosis/evidence/timeline.ts";
+import { entryText } from "../timeline-text.ts";
+import { eventCharts } from "./events.ts";
+import { card, charts, remark, table, timeText, type Content } from "./markup.ts";
 
 export function timelineCard(evidence: ClusterEvidence): Content {
   const { entries, omitted, withoutZone } = timelineOf(evidence);

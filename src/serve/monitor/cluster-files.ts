@@ -1,15 +1,15 @@
 /** Finds the cluster files that the settings name, and reads them. */
 import { existsSync, readdirSync, statSync } from "node:fs";
 import { basename, join, resolve } from "node:path";
-import { asHealed, replacementsPath } from "../../adapters/records/healing.js";
-import { inspectFile, type FileState } from "../../cluster-file/file-context.js";
-import { specBehind, type Connection } from "../../cluster-file/connection.js";
-import { readConnectionText } from "../../cluster-file/load-connection.js";
-import { readNamed } from "../../cluster-file/load.js";
-import { decodeText } from "../../cluster-file/text/document.js";
-import { largestFile } from "../../cluster-file/text/named-file.js";
-import { readStart } from "../../base/files/bounded-file.js";
-import type { MonitorOptions } from "./monitor.js";
+import { asHealed, replacementsPath } from "../../adapters/records/healing.ts";
+import { inspectFile, type FileState } from "../../cluster-file/file-context.ts";
+import { specBehind, type Connection } from "../../cluster-file/connection.ts";
+import { readConnectionText } from "../../cluster-file/load-connection.ts";
+import { readNamed } from "../../cluster-file/load.ts";
+import { decodeText } from "../../cluster-file/text/document.ts";
+import { largestFile } from "../../cluster-file/text/named-file.ts";
+import { readStart } from "../../base/files/bounded-file.ts";
+import type { MonitorOptions } from "./monitor.ts";
 
 export interface ClusterFile {
   /** A Spec, with the replacements of healing, unless the file has only endpoints. */

@@ -1,7 +1,7 @@
 /** What a person may change on the host of a member that is down, which the members' answers do not show. Pure. */
-import type { Spec } from "../../cluster-file/spec.js";
-import { disksOn } from "../../engine/observe/disk-room.js";
-import type { Clues } from "../../jobs/watch/api.js";
+import type { Spec } from "../../cluster-file/spec.ts";
+import { disksOn } from "../../engine/observe/disk-room.ts";
+import type { Clues } from "../../jobs/watch/api.ts";
 
 /**
  * @returns a text that changes with these hosts; undefined when etcd runs on all, and while a run holds the lock,

@@ -1,6 +1,6 @@
 /** Whether and how a cluster differs from its file. */
-import type { DriftState, PlanView, ProblemView } from "./state.js";
-import type { Watched } from "./watched.js";
+import type { DriftState, PlanView, ProblemView } from "./state.ts";
+import type { Watched } from "./watched.ts";
 
 const isDrift = ({ severity, isOfQuota }: ProblemView): boolean => severity !== "warn" && isOfQuota !== true;
 

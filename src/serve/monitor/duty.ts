@@ -1,11 +1,11 @@
 /** Which of several `quorate serve` is the active one: the one that has the lease on a majority of the hosts. */
-import type { Spec } from "../../cluster-file/spec.js";
-import type { LockHolder } from "../../adapters/host/host.js";
-import { quorumOf } from "../../engine/observe/quorum.js";
-import { within } from "../../base/time/within.js";
-import type { World } from "../../world/world.js";
-import { messageOf } from "./problems.js";
-import type { Duty } from "./state.js";
+import type { Spec } from "../../cluster-file/spec.ts";
+import type { LockHolder } from "../../adapters/host/host.ts";
+import { quorumOf } from "../../engine/observe/quorum.ts";
+import { within } from "../../base/time/within.ts";
+import type { World } from "../../world/world.ts";
+import { messageOf } from "./problems.ts";
+import type { Duty } from "./state.ts";
 
 /** Longer than ssh tries to connect. */
 const answerMs = 12_000;

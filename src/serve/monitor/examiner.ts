@@ -2,16 +2,16 @@
  * Collects what `quorate doctor` does (logs, hosts, sizes by prefix) while something is wrong, and on request. It has
  * its own loop, so no observation and no alert waits for it.
  */
-import { isOutage } from "./outage.js";
-import { milliseconds } from "../../base/time/monotonic.js";
-import type { ClusterEvidence } from "../../engine/diagnosis/evidence/cluster-evidence.js";
-import { withMaskedKeys } from "../../engine/diagnosis/evidence/mask-keys.js";
-import { withoutSecrets } from "../../engine/diagnosis/evidence/without-secrets.js";
-import { repairFor, type NoRepair, type Repair } from "../../engine/diagnosis/repair.js";
-import type { ApiState } from "../../jobs/watch/api.js";
-import { diagnosisOf } from "../../jobs/watch/evidence.js";
-import { messageOf } from "./problems.js";
-import type { Diagnosis, Examination } from "./state.js";
+import { isOutage } from "./outage.ts";
+import { milliseconds } from "../../base/time/monotonic.ts";
+import type { ClusterEvidence } from "../../engine/diagnosis/evidence/cluster-evidence.ts";
+import { withMaskedKeys } from "../../engine/diagnosis/evidence/mask-keys.ts";
+import { withoutSecrets } from "../../engine/diagnosis/evidence/without-secrets.ts";
+import { repairFor, type NoRepair, type Repair } from "../../engine/diagnosis/repair.ts";
+import type { ApiState } from "../../jobs/watch/api.ts";
+import { diagnosisOf } from "../../jobs/watch/evidence.ts";
+import { messageOf } from "./problems.ts";
+import type { Diagnosis, Examination } from "./state.ts";
 
 export interface ExaminerOptions {
   /** How long a trouble must stay the same before it is examined, unless a host shows that its member is down. */

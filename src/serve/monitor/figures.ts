@@ -1,7 +1,7 @@
 /** The worst member by each headline figure, judged by the limits of the alerts. Pure. */
-import { syncLimitSeconds } from "../../jobs/export/formats/prometheus/rules/speed.js";
-import { quotaShareLimit } from "./notify/conditions.js";
-import type { Figure, Figures, MemberState, Speed } from "./state.js";
+import { syncLimitSeconds } from "../../jobs/export/formats/prometheus/rules/speed.ts";
+import { quotaShareLimit } from "./notify/conditions.ts";
+import type { Figure, Figures, MemberState, Speed } from "./state.ts";
 
 type Measured = MemberState & Speed;
 type OfMember<T extends Figure> = Omit<T, "known">;

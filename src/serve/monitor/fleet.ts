@@ -1,10 +1,10 @@
 /** The clusters of a monitor, which come and go with their files. */
-import { digestOf } from "../../base/files/digest.js";
-import type { Connection } from "../../cluster-file/connection.js";
-import { clusterFilesAt } from "./cluster-files.js";
-import { hasLastValid } from "./last-valid-file.js";
-import { watch } from "./watch.js";
-import { Watched, type Shared } from "./watched.js";
+import { digestOf } from "../../base/files/digest.ts";
+import type { Connection } from "../../cluster-file/connection.ts";
+import { clusterFilesAt } from "./cluster-files.ts";
+import { hasLastValid } from "./last-valid-file.ts";
+import { watch } from "./watch.ts";
+import { Watched, type Shared } from "./watched.ts";
 
 /** Between the first observations of two clusters. */
 const spacingMs = 25;

@@ -6,10 +6,10 @@
 import { mkdir, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
-import type { LockHolder } from "../../adapters/host/host.js";
-import { claimFiles, claimIn, hasEnded, isLive, leaseFolder, type Claim } from "../../adapters/records/serve-lease.js";
-import { makeRecordsFolder, swapFile } from "../../base/files/durable-file.js";
-import type { Duty } from "./state.js";
+import type { LockHolder } from "../../adapters/host/host.ts";
+import { claimFiles, claimIn, hasEnded, isLive, leaseFolder, type Claim } from "../../adapters/records/serve-lease.ts";
+import { makeRecordsFolder, swapFile } from "../../base/files/durable-file.ts";
+import type { Duty } from "./state.ts";
 
 /** For a process that is busy, or a disk that is slow. */
 const slackMs = 12_000;

@@ -1,5 +1,5 @@
 /** The bounded history for charts: the newest observations one by one, and a day of older ones merged. */
-import type { History, Measure, MemberHistory, MemberState, MoreMeasure, Speed } from "./state.js";
+import type { History, Measure, MemberHistory, MemberState, MoreMeasure, Speed } from "./state.ts";
 
 /** Each point: the time, the leader changes, and for each group its measures of each of `names`. */
 export interface Points {

@@ -1,6 +1,6 @@
 /** Incidents and healing as plain JSON. Types only, with the conventions of state.ts. */
-import type { Finding } from "../../engine/diagnosis/finding.js";
-import type { HealingPause, Reason } from "../../jobs/heal/reason.js";
+import type { Finding } from "../../engine/diagnosis/finding.ts";
+import type { HealingPause, Reason } from "../../jobs/heal/reason.ts";
 
 export type { HealingPause, Reason };
 

@@ -1,8 +1,8 @@
 /** The world that stays open for observing one cluster. Its connections reconnect by themselves. */
-import type { Connection } from "../../cluster-file/connection.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import { withoutAccess } from "../../world/access.js";
-import type { OpenCluster } from "../../jobs/watch/open-cluster.js";
+import type { Connection } from "../../cluster-file/connection.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { withoutAccess } from "../../world/access.ts";
+import type { OpenCluster } from "../../jobs/watch/open-cluster.ts";
 
 interface Opened {
   readonly connection: Connection;

@@ -3,15 +3,15 @@ import { existsSync } from "node:fs";
 import { mkdir, rm } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import * as z from "zod/mini";
-import { asHealed } from "../../adapters/records/healing.js";
-import type { FileState } from "../../cluster-file/file-context.js";
-import { readConnectionText } from "../../cluster-file/load-connection.js";
-import { digestOf } from "../../base/files/digest.js";
-import { replaceFile } from "../../base/files/durable-file.js";
-import { readRecordFile, refuseNewerRecord } from "../../base/files/record-file.js";
-import { recordText } from "../../base/files/record-format.js";
-import { fileWords, type ClusterFile } from "./cluster-files.js";
-import type { MonitorOptions } from "./monitor.js";
+import { asHealed } from "../../adapters/records/healing.ts";
+import type { FileState } from "../../cluster-file/file-context.ts";
+import { readConnectionText } from "../../cluster-file/load-connection.ts";
+import { digestOf } from "../../base/files/digest.ts";
+import { replaceFile } from "../../base/files/durable-file.ts";
+import { readRecordFile, refuseNewerRecord } from "../../base/files/record-file.ts";
+import { recordText } from "../../base/files/record-format.ts";
+import { fileWords, type ClusterFile } from "./cluster-files.ts";
+import type { MonitorOptions } from "./monitor.ts";
 
 const kind = "last valid cluster file";
 

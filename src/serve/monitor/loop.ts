@@ -1,6 +1,6 @@
 /** Work that is repeated at a pace, and a limit for work that is done at once. */
-import { withoutAccess } from "../../world/access.js";
-import { asNobody } from "../../world/actor.js";
+import { withoutAccess } from "../../world/access.ts";
+import { asNobody } from "../../world/actor.ts";
 
 export interface Loop {
   /** Start the next turn now, or right after the current one. */

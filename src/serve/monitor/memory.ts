@@ -2,12 +2,12 @@
 import { mkdir } from "node:fs/promises";
 import { dirname } from "node:path";
 import * as z from "zod/mini";
-import { replaceFile } from "../../base/files/durable-file.js";
-import { textNow } from "../../base/files/if-there.js";
-import { jsonIn } from "../../base/files/json.js";
-import { refuseNewerRecord } from "../../base/files/record-file.js";
-import { parseRecord } from "../../base/files/record-format.js";
-import { causeShape as cause, healingShape, incidentShape } from "../../jobs/heal/stored.js";
+import { replaceFile } from "../../base/files/durable-file.ts";
+import { textNow } from "../../base/files/if-there.ts";
+import { jsonIn } from "../../base/files/json.ts";
+import { refuseNewerRecord } from "../../base/files/record-file.ts";
+import { parseRecord } from "../../base/files/record-format.ts";
+import { causeShape as cause, healingShape, incidentShape } from "../../jobs/heal/stored.ts";
 
 const [text, number] = [z.string(), z.number()];
 const { certainty } = cause.shape;

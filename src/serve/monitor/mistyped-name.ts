@@ -1,10 +1,10 @@
 /** Another `name` makes the file describe another cluster, so a typing error would end the watch over the real one. */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { QuorateError } from "../../base/errors/errors.js";
-import { specBehind } from "../../cluster-file/connection.js";
-import type { Spec } from "../../cluster-file/spec.js";
-import type { ClusterFile } from "./cluster-files.js";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { specBehind } from "../../cluster-file/connection.ts";
+import type { Spec } from "../../cluster-file/spec.ts";
+import type { ClusterFile } from "./cluster-files.ts";
 
 const isFormed = ({ stateDir }: Spec): boolean => existsSync(join(stateDir, "formed.json"));
 

@@ -1,7 +1,7 @@
 /** The resident part of `quorate serve`, as an interface. `open-monitor.ts` implements it. */
-import type { Connection } from "../../cluster-file/connection.js";
-import type { Openers } from "../../jobs/watch/open-cluster.js";
-import type { MonitorSettings } from "./settings.js";
+import type { Connection } from "../../cluster-file/connection.ts";
+import type { Openers } from "../../jobs/watch/open-cluster.ts";
+import type { MonitorSettings } from "./settings.ts";
 import type {
   Change,
   ClusterState,
@@ -12,7 +12,7 @@ import type {
   RunKind,
   RunRow,
   RunView,
-} from "./state.js";
+} from "./state.ts";
 
 export interface Monitor {
   /** Sorted by ID. From memory, like `get` and `history`. */

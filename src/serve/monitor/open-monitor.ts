@@ -1,20 +1,20 @@
 import { existsSync } from "node:fs";
 import { resolve } from "node:path";
-import { QuorateError } from "../../base/errors/errors.js";
-import { Fleet } from "./fleet.js";
-import { pauseFrom, setPause } from "./heal/pause.js";
-import { historyOf } from "./history.js";
-import { limitOf, repeat } from "./loop.js";
-import type { Monitor, MonitorOptions } from "./monitor.js";
-import { channelsOf } from "./notify/channels.js";
-import { startPing } from "./notify/ping.js";
-import { messageOf } from "./problems.js";
-import { perform, prepare } from "./runs/actions.js";
-import { repairContext } from "./runs/repair-context.js";
-import { pacesOf } from "./settings.js";
-import { stateOf } from "./state-of.js";
-import type { Change, HealingPause, HealingState } from "./state.js";
-import type { Shared, Watched } from "./watched.js";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { Fleet } from "./fleet.ts";
+import { pauseFrom, setPause } from "./heal/pause.ts";
+import { historyOf } from "./history.ts";
+import { limitOf, repeat } from "./loop.ts";
+import type { Monitor, MonitorOptions } from "./monitor.ts";
+import { channelsOf } from "./notify/channels.ts";
+import { startPing } from "./notify/ping.ts";
+import { messageOf } from "./problems.ts";
+import { perform, prepare } from "./runs/actions.ts";
+import { repairContext } from "./runs/repair-context.ts";
+import { pacesOf } from "./settings.ts";
+import { stateOf } from "./state-of.ts";
+import type { Change, HealingPause, HealingState } from "./state.ts";
+import type { Shared, Watched } from "./watched.ts";
 
 /**
  * Start observing. Resolves when the cluster files have been read; until its first observation, a cluster is unknown.

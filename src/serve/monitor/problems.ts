@@ -1,6 +1,6 @@
 /** Errors as values of the state. */
-import { QuorateError, QuorateErrors } from "../../base/errors/errors.js";
-import type { ProblemView } from "./state.js";
+import { QuorateError, QuorateErrors } from "../../base/errors/errors.ts";
+import type { ProblemView } from "./state.ts";
 
 export const messageOf = (error: unknown): string =>
   error instanceof QuorateError

@@ -1,5 +1,5 @@
 /** Rehearsals as plain JSON. Types only, with the conventions of state.ts. */
-import type { ProblemView } from "./views.js";
+import type { ProblemView } from "./views.ts";
 
 export interface RehearsalsState {
   /** false: the members cannot be repaired from here, as with endpoints alone. */

@@ -1,11 +1,11 @@
 /** The values of a cluster file or a connection that the page shows. */
-import type { Connection } from "../../cluster-file/connection.js";
-import { isLocalCluster } from "../../cluster-file/local-cluster.js";
-import { renews } from "../../cluster-file/maintenance.js";
-import type { MemberSpec, Spec } from "../../cluster-file/spec.js";
-import { platformKeeps } from "../../platforms/of-cluster.js";
-import { withoutLogins } from "./problems.js";
-import type { ClusterState } from "./state.js";
+import type { Connection } from "../../cluster-file/connection.ts";
+import { isLocalCluster } from "../../cluster-file/local-cluster.ts";
+import { renews } from "../../cluster-file/maintenance.ts";
+import type { MemberSpec, Spec } from "../../cluster-file/spec.ts";
+import { platformKeeps } from "../../platforms/of-cluster.ts";
+import { withoutLogins } from "./problems.ts";
+import type { ClusterState } from "./state.ts";
 
 /** Only chosen fields, since others may hold secrets. */
 export function settingsOf(spec: Spec): ClusterState["settings"] {

@@ -1,8 +1,8 @@
 /** The monitor's part of the configuration file of `quorate serve`. Every value is text, as in a cluster file. */
 import * as z from "zod/mini";
-import { parseDuration } from "../../cluster-file/quantities.js";
-import { listOf, optional, several, text } from "../../cluster-file/shape/fields.js";
-import { httpUrl, webhooks } from "./notify/webhook-settings.js";
+import { parseDuration } from "../../cluster-file/quantities.ts";
+import { listOf, optional, several, text } from "../../cluster-file/shape/fields.ts";
+import { httpUrl, webhooks } from "./notify/webhook-settings.ts";
 
 const mailAddress = z.string().check(z.regex(/^\w[\w.+=-]*(@[\w.-]+)?$/, "an e-mail address"));
 

@@ -1,17 +1,17 @@
 /** Puts the state of a cluster together. Stale observations are left out, so that they are unknown and not wrong. */
-import { mostSevereFirst } from "../../engine/diagnosis/advice/advise.js";
-import { connectionFlags } from "../../cluster-file/connection.js";
-import { fileWords } from "./cluster-files.js";
-import { driftOf } from "./drift.js";
-import { figuresOf } from "./figures.js";
-import { incidentViews } from "./heal/incidents.js";
-import { withSpeed } from "../../jobs/watch/metrics.js";
-import { unavailableIn } from "./runs/unavailable.js";
-import { schedulesOf } from "./schedule/due.js";
-import { connectionSettingsOf, settingsOf } from "./setting-rows.js";
-import type { ClusterState, MemberState } from "./state.js";
-import type { Watched } from "./watched.js";
-import { advisedCommand, type Invocation } from "../../base/errors/advised-command.js";
+import { mostSevereFirst } from "../../engine/diagnosis/advice/advise.ts";
+import { connectionFlags } from "../../cluster-file/connection.ts";
+import { fileWords } from "./cluster-files.ts";
+import { driftOf } from "./drift.ts";
+import { figuresOf } from "./figures.ts";
+import { incidentViews } from "./heal/incidents.ts";
+import { withSpeed } from "../../jobs/watch/metrics.ts";
+import { unavailableIn } from "./runs/unavailable.ts";
+import { schedulesOf } from "./schedule/due.ts";
+import { connectionSettingsOf, settingsOf } from "./setting-rows.ts";
+import type { ClusterState, MemberState } from "./state.ts";
+import type { Watched } from "./watched.ts";
+import { advisedCommand, type Invocation } from "../../base/errors/advised-command.ts";
 
 export function stateOf(watched: Watched): ClusterState {
   const state = observedStateOf(watched);

@@ -3,22 +3,22 @@
  * it. Times are milliseconds since the epoch. A field that is absent is unknown, unless its comment says otherwise.
  * Texts may come from hosts, and must be escaped where they are shown.
  */
-import type { DrilledMember, DrillPromise, DrillReport } from "../../adapters/records/drill-report.js";
-import type { Diagnosis } from "../../engine/diagnosis/diagnosis.js";
-import type { Finding } from "../../engine/diagnosis/finding.js";
-import type { DiskState } from "../../engine/observe/member-disk.js";
-import type { DrillCharts } from "../../render/chart-data.js";
-import type { BackupMark, LocationTimeline } from "../../jobs/watch/timeline-types.js";
-import type { ApiState } from "../../jobs/watch/api-state.js";
-import type { HealingState, Incident } from "./incident-state.js";
-import type { RehearsalsState } from "./rehearsal-state.js";
-import type { PlanView, ProblemView, RunRow, Unavailable } from "./views.js";
-import type { ClientHost } from "../../engine/plan/clients/client-host.js";
+import type { DrilledMember, DrillPromise, DrillReport } from "../../adapters/records/drill-report.ts";
+import type { Diagnosis } from "../../engine/diagnosis/diagnosis.ts";
+import type { Finding } from "../../engine/diagnosis/finding.ts";
+import type { DiskState } from "../../engine/observe/member-disk.ts";
+import type { DrillCharts } from "../../render/chart-data.ts";
+import type { BackupMark, LocationTimeline } from "../../jobs/watch/timeline-types.ts";
+import type { ApiState } from "../../jobs/watch/api-state.ts";
+import type { HealingState, Incident } from "./incident-state.ts";
+import type { RehearsalsState } from "./rehearsal-state.ts";
+import type { PlanView, ProblemView, RunRow, Unavailable } from "./views.ts";
+import type { ClientHost } from "../../engine/plan/clients/client-host.ts";
 
-export type * from "../../jobs/watch/api-state.js";
-export type * from "./incident-state.js";
-export type * from "./rehearsal-state.js";
-export type * from "./views.js";
+export type * from "../../jobs/watch/api-state.ts";
+export type * from "./incident-state.ts";
+export type * from "./rehearsal-state.ts";
+export type * from "./views.ts";
 export type { Diagnosis, Finding };
 
 export interface ClusterState extends ApiState {

@@ -1,8 +1,8 @@
 /** Plans, runs and history as plain JSON. Types only, with the conventions of state.ts. */
-import type { Diagnosis } from "../../engine/diagnosis/diagnosis.js";
-import type { UsageEvidence } from "../../engine/diagnosis/evidence/api-evidence.js";
-import type { Speed } from "../../jobs/watch/api-state.js";
-import type { IncidentCause } from "./incident-state.js";
+import type { Diagnosis } from "../../engine/diagnosis/diagnosis.ts";
+import type { UsageEvidence } from "../../engine/diagnosis/evidence/api-evidence.ts";
+import type { Speed } from "../../jobs/watch/api-state.ts";
+import type { IncidentCause } from "./incident-state.ts";
 
 export type Action = "apply" | "backup" | "defragment" | "drill" | "rehearse";
 

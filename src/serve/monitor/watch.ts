@@ -1,12 +1,12 @@
 /** The loops of one cluster. Each has its own pace, so that a host that hangs does not delay an alert. */
-import { markersTurn } from "./heal/markers.js";
-import { sparesTurn } from "./heal/spares.js";
-import { repeat } from "./loop.js";
-import { deliver, raiseAlerts } from "./notify/outbox.js";
-import { mayHaveNews } from "./observe/backup-signs.js";
-import { messageOf } from "./problems.js";
-import { backupPingTurn } from "./schedule/backup-ping.js";
-import { runDue } from "./schedule/run-due.js";
+import { markersTurn } from "./heal/markers.ts";
+import { sparesTurn } from "./heal/spares.ts";
+import { repeat } from "./loop.ts";
+import { deliver, raiseAlerts } from "./notify/outbox.ts";
+import { mayHaveNews } from "./observe/backup-signs.ts";
+import { messageOf } from "./problems.ts";
+import { backupPingTurn } from "./schedule/backup-ping.ts";
+import { runDue } from "./schedule/run-due.ts";
 import {
   apiTurn,
   backupsTurn,
@@ -20,9 +20,9 @@ import {
   recordsTurn,
   rehearsalsTurn,
   runsTurn,
-} from "./turns.js";
-import type { Watched } from "./watched.js";
-import { stopsTurn } from "./heal/stops.js";
+} from "./turns.ts";
+import type { Watched } from "./watched.ts";
+import { stopsTurn } from "./heal/stops.ts";
 
 const liveRunMs = 1_000;
 const saveMs = 60_000;

@@ -1,6 +1,6 @@
 /** Calls to the server. The session is in the storage of this origin, which other ports of the host cannot read. */
-import type { Refusal } from "../web/protocol.js";
-import { t } from "./words.js";
+import type { Refusal } from "../web/protocol.ts";
+import { t } from "./words.ts";
 
 export const isSignedIn = (): boolean => localStorage.getItem("session") !== null;
 

@@ -1,5 +1,5 @@
 /** What happened to a cluster within a period: the marks of its charts. */
-import type { ChartMark, ClusterState, History } from "../web/protocol.js";
+import type { ChartMark, ClusterState, History } from "../web/protocol.ts";
 
 export interface ClusterEvent extends ChartMark {
   /** An alert's message, or a run's command; absent for an election. */

@@ -1,6 +1,6 @@
 /** Values as text. An unknown value stays undefined, which tables and lists show as "unknown". */
-import { size } from "../../render/size.js";
-import { language } from "./words.js";
+import { size } from "../../render/size.ts";
+import { language } from "./words.ts";
 
 let skewMs = 0;
 

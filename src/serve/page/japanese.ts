@@ -1,9 +1,9 @@
 /** Every text of the page, in English and Japanese. */
-import { incidentWords } from "./japanese-incidents.js";
-import { drillWords } from "./japanese-drills.js";
-import { overviewWords } from "./japanese-overview.js";
-import { rehearsalWords } from "./japanese-rehearsals.js";
-import { timelineWords } from "./japanese-timeline.js";
+import { incidentWords } from "./japanese-incidents.ts";
+import { drillWords } from "./japanese-drills.ts";
+import { overviewWords } from "./japanese-overview.ts";
+import { rehearsalWords } from "./japanese-rehearsals.ts";
+import { timelineWords } from "./japanese-timeline.ts";
 
 export const japanese = {
   ...incidentWords,

@@ -1,8 +1,8 @@
 /** Follows server-sent events. It uses fetch, because EventSource cannot send the session in a header. */
 import { useEffect, useState } from "preact/hooks";
-import type { Update } from "../web/protocol.js";
-import { request } from "./api.js";
-import { setServerTime } from "./format.js";
+import type { Update } from "../web/protocol.ts";
+import { request } from "./api.ts";
+import { setServerTime } from "./format.ts";
 
 export interface Live extends Partial<Update> {
   /** The connection is lost, so the values are as old as `now`. */

@@ -1,9 +1,9 @@
 /** Entry of the page: draws it, and again when the address, the stored settings or the visibility change. */
 import { render } from "preact";
-import type { Refusal } from "../web/protocol.js";
-import { signIn } from "./api.js";
-import { Page } from "./page.js";
-import { language } from "./words.js";
+import type { Refusal } from "../web/protocol.ts";
+import { signIn } from "./api.ts";
+import { Page } from "./page.tsx";
+import { language } from "./words.ts";
 
 let refusal: Refusal | undefined;
 

@@ -3,17 +3,17 @@
  * of what it shows, so it neither grows nor has to catch up after a lost connection.
  */
 import { useEffect } from "preact/hooks";
-import type { Refusal } from "../web/protocol.js";
-import { isSignedIn } from "./api.js";
-import { date } from "./format.js";
-import { useLive, type Live } from "./live.js";
-import { Header } from "./parts/header.js";
-import { currentRoute, linkTo, pathOf } from "./route.js";
-import { Audit } from "./views/audit.js";
-import { Cluster } from "./views/cluster.js";
-import { Fleet, worstFirst } from "./views/fleet.js";
-import { SignIn } from "./views/sign-in.js";
-import { language, t } from "./words.js";
+import type { Refusal } from "../web/protocol.ts";
+import { isSignedIn } from "./api.ts";
+import { date } from "./format.ts";
+import { useLive, type Live } from "./live.ts";
+import { Header } from "./parts/header.tsx";
+import { currentRoute, linkTo, pathOf } from "./route.ts";
+import { Audit } from "./views/audit.tsx";
+import { Cluster } from "./views/cluster.tsx";
+import { Fleet, worstFirst } from "./views/fleet.tsx";
+import { SignIn } from "./views/sign-in.tsx";
+import { language, t } from "./words.ts";
 
 export function Page({ refusal }: { refusal: Refusal | undefined }) {
   const [, id, tab, item] = currentRoute();

@@ -1,5 +1,5 @@
 /** What is wrong with a cluster now, as `quorate status` and `quorate doctor` say it, and which alerts are part of it. */
-import type { Alert, ClusterState, Diagnosis, Finding, Incident, Update, VerdictState } from "../web/protocol.js";
+import type { Alert, ClusterState, Diagnosis, Finding, Incident, Update, VerdictState } from "../web/protocol.ts";
 
 type Cause = Finding | VerdictState["causes"][number];
 

@@ -1,5 +1,5 @@
 /** The page's own words. English is the key, so the compiler reports a text that has no Japanese. */
-import { japanese } from "./japanese.js";
+import { japanese } from "./japanese.ts";
 
 export type Word = keyof typeof japanese;
 

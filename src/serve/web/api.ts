@@ -2,13 +2,13 @@
 import { Hono } from "hono";
 import { bodyLimit } from "hono/body-limit";
 import * as z from "zod/mini";
-import { asSignedIn } from "../../world/actor.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import { expectedDuration, parseDuration } from "../../cluster-file/quantities.js";
-import { auditActions, runKinds } from "./audit-actions.js";
-import { bodyOf, entryOf, secretOf, type Call, type Env, type Site } from "./context.js";
-import { atLeast, sameOrigin } from "./guards.js";
-import { clusterView, fleetView, updates } from "./updates.js";
+import { asSignedIn } from "../../world/actor.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { expectedDuration, parseDuration } from "../../cluster-file/quantities.ts";
+import { auditActions, runKinds } from "./audit-actions.ts";
+import { bodyOf, entryOf, secretOf, type Call, type Env, type Site } from "./context.ts";
+import { atLeast, sameOrigin } from "./guards.ts";
+import { clusterView, fleetView, updates } from "./updates.ts";
 
 const credentials = z.object({ token: z.string() });
 const consent = z.object({

@@ -1,14 +1,14 @@
 /** Everything that the server answers: the page's files, its calls, and the metrics. */
 import { Hono } from "hono";
 import { HTTPException } from "hono/http-exception";
-import { QuorateError, QuorateErrors } from "../../base/errors/errors.js";
-import { metricsContentType, metricsText } from "../monitor/metrics/text.js";
-import { apiOf } from "./api.js";
-import { audited } from "./audited.js";
-import type { Call, Env, Site } from "./context.js";
-import { atLeast, headers, knownHost } from "./guards.js";
-import { pageFile } from "./page-file.js";
-import type { Refusal } from "./protocol.js";
+import { QuorateError, QuorateErrors } from "../../base/errors/errors.ts";
+import { metricsContentType, metricsText } from "../monitor/metrics/text.ts";
+import { apiOf } from "./api.ts";
+import { audited } from "./audited.ts";
+import type { Call, Env, Site } from "./context.ts";
+import { atLeast, headers, knownHost } from "./guards.ts";
+import { pageFile } from "./page-file.ts";
+import type { Refusal } from "./protocol.ts";
 
 const files = [
   ["/", "index.html", "text/html"],

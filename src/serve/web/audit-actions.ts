@@ -1,6 +1,6 @@
 /** The audit trail as people read it: what was done or refused, and how it ended. Reads and previews are left out. */
-import type { Site } from "./context.js";
-import type { ActionKind, AuditAction, AuditActions, AuditEntry, RunKind } from "./protocol.js";
+import type { Site } from "./context.ts";
+import type { ActionKind, AuditAction, AuditActions, AuditEntry, RunKind } from "./protocol.ts";
 
 const perPage = 50;
 

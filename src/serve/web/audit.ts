@@ -1,10 +1,10 @@
 /** The audit trail: JSON lines, each with the SHA-256 of the line before it, so that a changed or missing line shows. */
 import { appendFile, open } from "node:fs/promises";
-import { QuorateError } from "../../base/errors/errors.js";
-import { sha256Of } from "../../base/files/digest.js";
-import { ifThere } from "../../base/files/if-there.js";
-import { isTooNew, parseRecord, withFormat } from "../../base/files/record-format.js";
-import type { AuditEntry, AuditView } from "./protocol.js";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { sha256Of } from "../../base/files/digest.ts";
+import { ifThere } from "../../base/files/if-there.ts";
+import { isTooNew, parseRecord, withFormat } from "../../base/files/record-format.ts";
+import type { AuditEntry, AuditView } from "./protocol.ts";
 
 const entriesInView = 200;
 

@@ -1,7 +1,7 @@
 /** Finds out who calls, and adds each call to the audit trail. */
 import type { MiddlewareHandler } from "hono";
-import { milliseconds } from "../../base/time/monotonic.js";
-import { entryOf, secretOf, type Env, type Site } from "./context.js";
+import { milliseconds } from "../../base/time/monotonic.ts";
+import { entryOf, secretOf, type Env, type Site } from "./context.ts";
 
 /** Callers without a token must not be able to fill the disk. */
 const anonymousPerMinute = 30;

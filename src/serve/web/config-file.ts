@@ -1,11 +1,11 @@
 /** Reads `serve.yaml` with the reader of cluster files, so that its problems are reported in the same way. */
 import * as z from "zod/mini";
-import { locatedErrors, readNamed } from "../../cluster-file/load.js";
-import type { Problem, YamlPath } from "../../cluster-file/problem.js";
-import { checkAgainst } from "../../cluster-file/shape/check.js";
-import { decodeText, plainValue, readDocument, type Environment } from "../../cluster-file/text/document.js";
-import { QuorateErrors } from "../../base/errors/errors.js";
-import { configSchema, type ConfigFile } from "./config-schema.js";
+import { locatedErrors, readNamed } from "../../cluster-file/load.ts";
+import type { Problem, YamlPath } from "../../cluster-file/problem.ts";
+import { checkAgainst } from "../../cluster-file/shape/check.ts";
+import { decodeText, plainValue, readDocument, type Environment } from "../../cluster-file/text/document.ts";
+import { QuorateErrors } from "../../base/errors/errors.ts";
+import { configSchema, type ConfigFile } from "./config-schema.ts";
 
 /** @throws QuorateError E_NO_FILE; QuorateErrors with every problem of the file */
 export function readConfigFile(cwd: string, file: string, env: Environment): ConfigFile {

@@ -1,8 +1,8 @@
 /** The shape of `serve.yaml`. Every value is text, as in a cluster file. */
 import * as z from "zod/mini";
-import { parseAddress } from "../../cluster-file/address.js";
-import { one, optional, several, text } from "../../cluster-file/shape/fields.js";
-import { monitorSettings } from "../monitor/settings.js";
+import { parseAddress } from "../../cluster-file/address.ts";
+import { one, optional, several, text } from "../../cluster-file/shape/fields.ts";
+import { monitorSettings } from "../monitor/settings.ts";
 
 export const listenForms = "ADDRESS:PORT, :PORT or PORT, for example 127.0.0.1:9379 or [::]:9379";
 

@@ -1,11 +1,11 @@
 /** The configuration of `quorate serve`, with its defaults filled in. */
 import { hostname, networkInterfaces } from "node:os";
 import { join, resolve } from "node:path";
-import { isAnyAddress, isLoopback, urlOf } from "../../cluster-file/address.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import type { MonitorSettings } from "../monitor/settings.js";
-import { hostIn, listenForms, parseListen, type ConfigFile } from "./config-schema.js";
-import type { User } from "./protocol.js";
+import { isAnyAddress, isLoopback, urlOf } from "../../cluster-file/address.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import type { MonitorSettings } from "../monitor/settings.ts";
+import { hostIn, listenForms, parseListen, type ConfigFile } from "./config-schema.ts";
+import type { User } from "./protocol.ts";
 
 export interface ServeConfig {
   /** Relative paths of the monitor's settings start here. */

@@ -2,13 +2,13 @@
 import type { HttpBindings } from "@hono/node-server";
 import type { Context } from "hono";
 import * as z from "zod/mini";
-import { QuorateError } from "../../base/errors/errors.js";
-import { jsonIn } from "../../base/files/json.js";
-import type { Log, Monitor } from "../monitor/monitor.js";
-import type { Audit } from "./audit.js";
-import type { ServeConfig } from "./config.js";
-import type { AuditEntry, User } from "./protocol.js";
-import type { Sessions } from "./sessions.js";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { jsonIn } from "../../base/files/json.ts";
+import type { Log, Monitor } from "../monitor/monitor.ts";
+import type { Audit } from "./audit.ts";
+import type { ServeConfig } from "./config.ts";
+import type { AuditEntry, User } from "./protocol.ts";
+import type { Sessions } from "./sessions.ts";
 
 export interface Site {
   readonly config: ServeConfig;

@@ -4,10 +4,10 @@
  */
 import type { MiddlewareHandler } from "hono";
 import { secureHeaders } from "hono/secure-headers";
-import { QuorateError } from "../../base/errors/errors.js";
-import { hostIn } from "./config-schema.js";
-import type { Env } from "./context.js";
-import type { Role } from "./protocol.js";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { hostIn } from "./config-schema.ts";
+import type { Env } from "./context.ts";
+import type { Role } from "./protocol.ts";
 
 const [none, self] = [["'none'"], ["'self'"]];
 

@@ -4,12 +4,12 @@ import { readFile } from "node:fs/promises";
 import type { Server } from "node:net";
 import { join } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
-import { QuorateError } from "../../base/errors/errors.js";
-import { swapFile } from "../../base/files/durable-file.js";
-import { textNow } from "../../base/files/if-there.js";
-import { processRuns } from "../../base/files/process-runs.js";
-import type { Log } from "../monitor/monitor.js";
-import type { ServeConfig } from "./config.js";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { swapFile } from "../../base/files/durable-file.ts";
+import { textNow } from "../../base/files/if-there.ts";
+import { processRuns } from "../../base/files/process-runs.ts";
+import type { Log } from "../monitor/monitor.ts";
+import type { ServeConfig } from "./config.ts";
 
 const retryMs = 1_000;
 

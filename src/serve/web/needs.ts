@@ -1,14 +1,14 @@
 /** What a sandbox must allow `quorate serve` to do. */
 import { existsSync } from "node:fs";
 import { dirname, resolve } from "node:path";
-import { backupOf } from "../../cluster-file/backup-spec.js";
-import { specBehind } from "../../cluster-file/connection.js";
-import type { Environment } from "../../cluster-file/text/document.js";
-import { QuorateError } from "../../base/errors/errors.js";
-import { packageFile } from "../../base/files/package-file.js";
-import { clusterFilesAt, readClusterFile } from "../monitor/cluster-files.js";
-import { isTemporary, type Needs } from "../../adapters/schedule/sandbox.js";
-import type { ServeConfig } from "./config.js";
+import { backupOf } from "../../cluster-file/backup-spec.ts";
+import { specBehind } from "../../cluster-file/connection.ts";
+import type { Environment } from "../../cluster-file/text/document.ts";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { packageFile } from "../../base/files/package-file.ts";
+import { clusterFilesAt, readClusterFile } from "../monitor/cluster-files.ts";
+import { isTemporary, type Needs } from "../../adapters/schedule/sandbox.ts";
+import type { ServeConfig } from "./config.ts";
 
 /**
  * @returns with `records`: a path that belongs to the operator of the clusters

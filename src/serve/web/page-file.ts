@@ -2,8 +2,8 @@
 import { promisify } from "node:util";
 import { brotliCompress, gzip } from "node:zlib";
 import { accepts } from "hono/accepts";
-import { packageText } from "../../base/files/package-file.js";
-import type { Call } from "./context.js";
+import { packageText } from "../../base/files/package-file.ts";
+import type { Call } from "./context.ts";
 
 const compressors = { br: promisify(brotliCompress), gzip: promisify(gzip) } as const;
 

@@ -1,8 +1,8 @@
 import * as http from "node:http";
 import * as https from "node:https";
 import { setTimeout as pause } from "node:timers/promises";
-import { milliseconds } from "../../base/time/monotonic.js";
-import type { ServeConfig } from "./config.js";
+import { milliseconds } from "../../base/time/monotonic.ts";
+import type { ServeConfig } from "./config.ts";
 
 /** Whether a `quorate serve` answers at the address within the time. Nothing secret is sent, so any certificate will do. */
 export async function pageAnswers({ host, port, tls }: ServeConfig, timeoutMs: number): Promise<boolean> {

@@ -1,8 +1,8 @@
 /** What the server and the page exchange. Types only. Times are milliseconds since the epoch. */
-import type { ClusterState, Examination, History, RunKind, RunRow, RunView } from "../monitor/state.js";
+import type { ClusterState, Examination, History, RunKind, RunRow, RunView } from "../monitor/state.ts";
 
-export type * from "../../render/chart-data.js";
-export type * from "../monitor/state.js";
+export type * from "../../render/chart-data.ts";
+export type * from "../monitor/state.ts";
 
 /** A viewer reads. An operator also starts runs, and reads the audit trail, logs and names of keys. */
 export type Role = "operator" | "viewer";

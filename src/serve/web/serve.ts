@@ -5,16 +5,16 @@ import * as http from "node:http";
 import * as https from "node:https";
 import { basename, join } from "node:path";
 import { getRequestListener } from "@hono/node-server";
-import { makeRecordsFolder } from "../../base/files/durable-file.js";
-import { entryPattern } from "../../base/files/git-ignore.js";
-import type { Log, Monitor } from "../monitor/monitor.js";
-import { appOf } from "./app.js";
-import { openAudit } from "./audit.js";
-import type { ServeConfig } from "./config.js";
-import { listen } from "./listen.js";
-import { openSessions } from "./sessions.js";
-import { tlsOf } from "./tls.js";
-import { loadTokens } from "./tokens.js";
+import { makeRecordsFolder } from "../../base/files/durable-file.ts";
+import { entryPattern } from "../../base/files/git-ignore.ts";
+import type { Log, Monitor } from "../monitor/monitor.ts";
+import { appOf } from "./app.ts";
+import { openAudit } from "./audit.ts";
+import type { ServeConfig } from "./config.ts";
+import { listen } from "./listen.ts";
+import { openSessions } from "./sessions.ts";
+import { tlsOf } from "./tls.ts";
+import { loadTokens } from "./tokens.ts";
 
 export interface Serving {
   /** SHA-256 of the page's certificate; undefined without TLS. */

@@ -1,11 +1,11 @@
 /** Who is signed in. Sessions survive a restart, and end when the user's token is replaced. */
 import * as z from "zod/mini";
-import { sha256Of } from "../../base/files/digest.js";
-import { replaceFile } from "../../base/files/durable-file.js";
-import { textNow } from "../../base/files/if-there.js";
-import { parseRecord, recordText } from "../../base/files/record-format.js";
-import type { User } from "./protocol.js";
-import { newToken } from "./tokens.js";
+import { sha256Of } from "../../base/files/digest.ts";
+import { replaceFile } from "../../base/files/durable-file.ts";
+import { textNow } from "../../base/files/if-there.ts";
+import { parseRecord, recordText } from "../../base/files/record-format.ts";
+import type { User } from "./protocol.ts";
+import { newToken } from "./tokens.ts";
 
 /** A viewer's page may stay open on a wall; an operator's session lasts for a shift. */
 const lifetimeMs = { viewer: 30 * 86_400_000, operator: 12 * 3_600_000, code: 600_000 } as const;

@@ -3,13 +3,13 @@ import { X509Certificate } from "node:crypto";
 import { isIP } from "node:net";
 import { join } from "node:path";
 import { createSecureContext } from "node:tls";
-import { QuorateError } from "../../base/errors/errors.js";
-import { replaceFile } from "../../base/files/durable-file.js";
-import { textNow } from "../../base/files/if-there.js";
-import { readKeyFile, readTlsFile } from "../../adapters/pki/key-file.js";
-import { makePageCertificate } from "../../adapters/pki/page-certificate.js";
-import { daysLeft } from "../../adapters/pki/validity.js";
-import type { ServeConfig } from "./config.js";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { replaceFile } from "../../base/files/durable-file.ts";
+import { textNow } from "../../base/files/if-there.ts";
+import { readKeyFile, readTlsFile } from "../../adapters/pki/key-file.ts";
+import { makePageCertificate } from "../../adapters/pki/page-certificate.ts";
+import { daysLeft } from "../../adapters/pki/validity.ts";
+import type { ServeConfig } from "./config.ts";
 
 /** The file that clients need to verify quorate's own certificate. */
 export const caFileOf = ({ listenerDir }: ServeConfig): string => join(listenerDir, "ca.pem");

@@ -2,12 +2,12 @@
 import { randomBytes } from "node:crypto";
 import { mkdir, stat } from "node:fs/promises";
 import { join } from "node:path";
-import { QuorateError } from "../../base/errors/errors.js";
-import { readStart } from "../../base/files/bounded-file.js";
-import { sha256Of } from "../../base/files/digest.js";
-import { replaceFile } from "../../base/files/durable-file.js";
-import { ifThere } from "../../base/files/if-there.js";
-import type { User } from "./protocol.js";
+import { QuorateError } from "../../base/errors/errors.ts";
+import { readStart } from "../../base/files/bounded-file.ts";
+import { sha256Of } from "../../base/files/digest.ts";
+import { replaceFile } from "../../base/files/durable-file.ts";
+import { ifThere } from "../../base/files/if-there.ts";
+import type { User } from "./protocol.ts";
 
 /** In bytes; more than the header of a request can carry. */
 const largestFile = 65_536;

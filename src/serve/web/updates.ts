@@ -1,8 +1,8 @@
 /** Server-sent events: the parts of a view, each sent when it has changed. A slow reader skips states; none queue. */
 import { streamSSE } from "hono/streaming";
-import type { Monitor } from "../monitor/monitor.js";
-import { secretOf, type Call, type Site } from "./context.js";
-import type { ClusterState, FleetRow, Update, User } from "./protocol.js";
+import type { Monitor } from "../monitor/monitor.ts";
+import { secretOf, type Call, type Site } from "./context.ts";
+import type { ClusterState, FleetRow, Update, User } from "./protocol.ts";
 
 const tickMs = 500;
 /** An event is sent after this many ticks in any case, so that the page can tell silence from a lost connection. */

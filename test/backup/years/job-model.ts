@@ -1,15 +1,15 @@
 /** A job without memory that backs up one name through every disaster, and a clone of its cluster under the same name. */
 import { expect } from "vitest";
-import { QuorateError } from "../../../src/base/errors/errors.js";
-import { readCatalogue } from "../../../src/data/backup/catalogue.js";
-import { chooseBackup } from "../../../src/data/backup/choose.js";
-import type { Manifest } from "../../../src/data/backup/manifest.js";
-import type { Store } from "../../../src/data/backup/store.js";
-import { copyInto } from "../../../src/jobs/backup/copy-backups.js";
-import { pruneBackups } from "../../../src/jobs/backup/prune-backups.js";
-import { Machine } from "./machine.js";
-import { Location } from "./memory-vault.js";
-import { emptied, restored, written, type Data } from "./model-etcd.js";
+import { QuorateError } from "../../../src/base/errors/errors.ts";
+import { readCatalogue } from "../../../src/data/backup/catalogue.ts";
+import { chooseBackup } from "../../../src/data/backup/choose.ts";
+import type { Manifest } from "../../../src/data/backup/manifest.ts";
+import type { Store } from "../../../src/data/backup/store.ts";
+import { copyInto } from "../../../src/jobs/backup/copy-backups.ts";
+import { pruneBackups } from "../../../src/jobs/backup/prune-backups.ts";
+import { Machine } from "./machine.ts";
+import { Location } from "./memory-vault.ts";
+import { emptied, restored, written, type Data } from "./model-etcd.ts";
 
 interface Cluster {
   data: Data;

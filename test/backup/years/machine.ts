@@ -1,16 +1,16 @@
 /** A machine that takes backups: with today's code, or as the releases did that knew nothing of unknown keys. */
 import { generateKeyPairSync, type KeyObject } from "node:crypto";
-import { sha256Of } from "../../../src/base/files/digest.js";
-import { backupDefaults, type Keep } from "../../../src/cluster-file/backup-spec.js";
-import { prepareDestination, storeAttempt, type Destination } from "../../../src/data/backup/destination.js";
-import type { Manifest } from "../../../src/data/backup/manifest.js";
-import { folderOf, manifestOf, numberOf } from "../../../src/data/backup/names.js";
-import { writeSigned } from "../../../src/data/backup/signed.js";
-import type { Vault } from "../../../src/adapters/vault/vault.js";
-import { readCatalogue } from "../../../src/data/backup/catalogue.js";
-import type { Store } from "../../../src/data/backup/store.js";
-import { lineageOfBackup } from "../../../src/jobs/backup/backup-lineage.js";
-import { sourceOf, type Data } from "./model-etcd.js";
+import { sha256Of } from "../../../src/base/files/digest.ts";
+import { backupDefaults, type Keep } from "../../../src/cluster-file/backup-spec.ts";
+import { prepareDestination, storeAttempt, type Destination } from "../../../src/data/backup/destination.ts";
+import type { Manifest } from "../../../src/data/backup/manifest.ts";
+import { folderOf, manifestOf, numberOf } from "../../../src/data/backup/names.ts";
+import { writeSigned } from "../../../src/data/backup/signed.ts";
+import type { Vault } from "../../../src/adapters/vault/vault.ts";
+import { readCatalogue } from "../../../src/data/backup/catalogue.ts";
+import type { Store } from "../../../src/data/backup/store.ts";
+import { lineageOfBackup } from "../../../src/jobs/backup/backup-lineage.ts";
+import { sourceOf, type Data } from "./model-etcd.ts";
 
 export class Machine {
   readonly key = generateKeyPairSync("ed25519");

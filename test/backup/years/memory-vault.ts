@@ -1,5 +1,5 @@
 /** A backup location in memory. Each process has its own view of it, which can be killed between two changes. */
-import type { Vault } from "../../../src/adapters/vault/vault.js";
+import type { Vault } from "../../../src/adapters/vault/vault.ts";
 
 export class Killed extends Error {}
 

@@ -1,7 +1,7 @@
 /** As much of etcd as a backup asks about: keys with their revisions, Raft's position, and a compacted history. */
-import { EtcdError, type Member, type MemberStatus } from "../../../src/adapters/etcd/cluster.js";
-import { RangeResponse } from "../../../src/adapters/etcd/proto/rpc.js";
-import type { Source } from "../../../src/data/backup/source.js";
+import { EtcdError, type Member, type MemberStatus } from "../../../src/adapters/etcd/cluster.ts";
+import { RangeResponse } from "../../../src/adapters/etcd/proto/rpc.ts";
+import type { Source } from "../../../src/data/backup/source.ts";
 
 export interface Data {
   readonly clusterId: string;

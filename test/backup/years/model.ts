@@ -1,18 +1,18 @@
 /** Two clusters and their machines on one location. It knows the true order and data of every backup by itself. */
 import { expect } from "vitest";
-import type { Vault } from "../../../src/adapters/vault/vault.js";
-import type { Keep } from "../../../src/cluster-file/backup-spec.js";
-import { QuorateError } from "../../../src/base/errors/errors.js";
-import { readCatalogue } from "../../../src/data/backup/catalogue.js";
-import { chooseBackup } from "../../../src/data/backup/choose.js";
-import type { Store } from "../../../src/data/backup/store.js";
-import { fillLocations } from "../../../src/jobs/backup/copy-backups.js";
-import { changePin } from "../../../src/jobs/backup/pin-backup.js";
-import { pruneBackups } from "../../../src/jobs/backup/prune-backups.js";
-import { clock } from "../../../src/world/real-clock.js";
-import { Machine } from "./machine.js";
-import { Killed, Location } from "./memory-vault.js";
-import { emptied, recovered, restored, written, type Data } from "./model-etcd.js";
+import type { Vault } from "../../../src/adapters/vault/vault.ts";
+import type { Keep } from "../../../src/cluster-file/backup-spec.ts";
+import { QuorateError } from "../../../src/base/errors/errors.ts";
+import { readCatalogue } from "../../../src/data/backup/catalogue.ts";
+import { chooseBackup } from "../../../src/data/backup/choose.ts";
+import type { Store } from "../../../src/data/backup/store.ts";
+import { fillLocations } from "../../../src/jobs/backup/copy-backups.ts";
+import { changePin } from "../../../src/jobs/backup/pin-backup.ts";
+import { pruneBackups } from "../../../src/jobs/backup/prune-backups.ts";
+import { clock } from "../../../src/world/real-clock.ts";
+import { Machine } from "./machine.ts";
+import { Killed, Location } from "./memory-vault.ts";
+import { emptied, recovered, restored, written, type Data } from "./model-etcd.ts";
 
 export interface Setting {
   readonly hasFile: boolean;

@@ -1,6 +1,6 @@
 /** What doctor answers to logs alone. */
 import { describe, expect, test } from "vitest";
-import { answerTo, jsonLine as line } from "./reading.js";
+import { answerTo, jsonLine as line } from "./reading.ts";
 
 const every = (seconds: number, count: number, make: (second: number) => string): string =>
   Array.from({ length: count }, (_, index) => make(10 + index * seconds)).join("\n");

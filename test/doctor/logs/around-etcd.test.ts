@@ -1,6 +1,6 @@
 /** The lines of the kernel, systemd and SELinux around etcd's own. Their forms are from public reports. */
 import { expect, test } from "vitest";
-import { answerTo, jsonLine } from "./reading.js";
+import { answerTo, jsonLine } from "./reading.ts";
 
 const journal = (second: number, program: string, text: string): string =>
   `2026-03-14T09:00:${String(second).padStart(2, "0")}+0000 node1 ${program}: ${text}`;

@@ -2,9 +2,9 @@
 import { gzipSync } from "node:zlib";
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
-import { readLogs } from "../../../src/jobs/doctor/read-logs.js";
-import { inputOf, linesOfKind, read, sample } from "./reading.js";
-import { logOf, runtimes, writtenBy } from "./runtimes.js";
+import { readLogs } from "../../../src/jobs/doctor/read-logs.ts";
+import { inputOf, linesOfKind, read, sample } from "./reading.ts";
+import { logOf, runtimes, writtenBy } from "./runtimes.ts";
 
 const settings = { numRuns: Number(process.env["QUORATE_LAW_RUNS"] ?? 100) };
 

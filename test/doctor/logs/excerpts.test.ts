@@ -1,6 +1,6 @@
 /** What doctor answers to the few lines that people paste into a bug report. */
 import { expect, test } from "vitest";
-import { answerTo, jsonLine as line } from "./reading.js";
+import { answerTo, jsonLine as line } from "./reading.ts";
 
 const lines = (count: number, make: (index: number) => string): string =>
   Array.from({ length: count }, (_, index) => make(index)).join("\n");

@@ -1,9 +1,9 @@
 /** Every message with which etcd 3.4 to 3.7 exits has a cause, or is quoted with what explains it. */
 import { expect, test } from "vitest";
-import { flagsOf } from "../../../src/cluster-file/flags/lines.js";
-import type { Finding } from "../../../src/engine/diagnosis/finding.js";
-import { everyExit, logOf, type Exit } from "./exits.js";
-import { answerTo, jsonLine as line } from "./reading.js";
+import { flagsOf } from "../../../src/cluster-file/flags/lines.ts";
+import type { Finding } from "../../../src/engine/diagnosis/finding.ts";
+import { everyExit, logOf, type Exit } from "./exits.ts";
+import { answerTo, jsonLine as line } from "./reading.ts";
 
 const firstOf = async (text: string): Promise<Finding | undefined> => (await answerTo(text)).findings[0];
 const answers = await Promise.all(everyExit.map(async (exit) => ({ exit, finding: await firstOf(logOf(exit)) })));

@@ -1,6 +1,6 @@
 /** The list of etcd's exits, and the lines that each leaves in a log. */
 import { readFileSync } from "node:fs";
-import { jsonLine } from "./reading.js";
+import { jsonLine } from "./reading.ts";
 
 export interface Exit {
   readonly file: string;

@@ -2,11 +2,11 @@
 import { tmpdir } from "node:os";
 import { gzipSync } from "node:zlib";
 import { describe, expect, test } from "vitest";
-import { digestLines } from "../../../src/engine/diagnosis/evidence/log/digest/digest-lines.js";
-import { maskKeys } from "../../../src/engine/diagnosis/evidence/log/mask-keys.js";
-import { readLogs } from "../../../src/jobs/doctor/read-logs.js";
-import { inputOf, linesOfKind, read, sample, storyOf, withoutWarnings } from "./reading.js";
-import { logOf, naming, runtimes, writtenBy, type Written } from "./runtimes.js";
+import { digestLines } from "../../../src/engine/diagnosis/evidence/log/digest/digest-lines.ts";
+import { maskKeys } from "../../../src/engine/diagnosis/evidence/log/mask-keys.ts";
+import { readLogs } from "../../../src/jobs/doctor/read-logs.ts";
+import { inputOf, linesOfKind, read, sample, storyOf, withoutWarnings } from "./reading.ts";
+import { logOf, naming, runtimes, writtenBy, type Written } from "./runtimes.ts";
 
 const samples = [
   { version: "3.4.23", id: "3a168fb2f5b0b33", restart: "2026-12-26T05:52:41.960Z" },

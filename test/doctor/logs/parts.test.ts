@@ -1,6 +1,6 @@
 /** Logs of which a part is missing, or which contradict themselves: doctor must not claim more than they show. */
 import { describe, expect, test } from "vitest";
-import { answerTo, jsonLine as line } from "./reading.js";
+import { answerTo, jsonLine as line } from "./reading.ts";
 
 const cluster = [1, 2, 3].map((number) => `m${number}=http://etcd${number}:2380`).join(",");
 const startOf = (name: string, fields = {}) =>

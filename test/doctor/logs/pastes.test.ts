@@ -1,7 +1,7 @@
 /** A log gives the same answer however a person has pasted it. */
 import { describe, expect, test } from "vitest";
-import { readLogs } from "../../../src/jobs/doctor/read-logs.js";
-import { answerTo, inputOf, jsonLine, read, sample, storyOf } from "./reading.js";
+import { readLogs } from "../../../src/jobs/doctor/read-logs.ts";
+import { answerTo, inputOf, jsonLine, read, sample, storyOf } from "./reading.ts";
 
 const eachLine =
   (change: (line: string) => string) =>

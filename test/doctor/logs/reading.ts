@@ -1,11 +1,11 @@
 /** Logs of real members, and short ways to read logs. */
 import { readFileSync } from "node:fs";
 import { Readable } from "node:stream";
-import { diagnose } from "../../../src/engine/diagnosis/diagnose.js";
-import type { Diagnosis } from "../../../src/engine/diagnosis/diagnosis.js";
-import { accessToFiles } from "../../../src/engine/diagnosis/evidence/access.js";
-import type { MemberEvidence } from "../../../src/engine/diagnosis/evidence/cluster-evidence.js";
-import { readLogs, type LogInput, type ReadLogs } from "../../../src/jobs/doctor/read-logs.js";
+import { diagnose } from "../../../src/engine/diagnosis/diagnose.ts";
+import type { Diagnosis } from "../../../src/engine/diagnosis/diagnosis.ts";
+import { accessToFiles } from "../../../src/engine/diagnosis/evidence/access.ts";
+import type { MemberEvidence } from "../../../src/engine/diagnosis/evidence/cluster-evidence.ts";
+import { readLogs, type LogInput, type ReadLogs } from "../../../src/jobs/doctor/read-logs.ts";
 
 /**
  * What m1 of three members logged: it starts, compacts, defragments, loses the others for a while with requests

@@ -1,13 +1,13 @@
 /** The logs of three real members, alone and mixed, against what etcdctl says about them. */
 import { readFileSync } from "node:fs";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import type { MemberEvidence } from "../../../src/engine/diagnosis/evidence/cluster-evidence.js";
-import { digestLines } from "../../../src/engine/diagnosis/evidence/log/digest/digest-lines.js";
-import { readLogs } from "../../../src/jobs/doctor/read-logs.js";
-import { realEtcd, type RealEtcd } from "../../support/real-etcd.js";
-import { until } from "../../support/until.js";
-import { linesOfKind, read, storyOf } from "./reading.js";
-import { interleaved, logOf, naming, writtenBy, type Written } from "./runtimes.js";
+import type { MemberEvidence } from "../../../src/engine/diagnosis/evidence/cluster-evidence.ts";
+import { digestLines } from "../../../src/engine/diagnosis/evidence/log/digest/digest-lines.ts";
+import { readLogs } from "../../../src/jobs/doctor/read-logs.ts";
+import { realEtcd, type RealEtcd } from "../../support/real-etcd.ts";
+import { until } from "../../support/until.ts";
+import { linesOfKind, read, storyOf } from "./reading.ts";
+import { interleaved, logOf, naming, writtenBy, type Written } from "./runtimes.ts";
 
 describe.each(["3.4.23", "3.5.30", "3.6.16"])("etcd %s", (version) => {
   let etcd: RealEtcd;

@@ -1,6 +1,6 @@
 /** Lines that look like one cause and have another, or none. The samples are of real members. */
 import { describe, expect, test } from "vitest";
-import { answerTo, jsonLine as line, read, sampleNamed } from "./reading.js";
+import { answerTo, jsonLine as line, read, sampleNamed } from "./reading.ts";
 
 const lines = (count: number, make: (index: number) => string): string =>
   Array.from({ length: count }, (_, index) => make(index)).join("\n");

@@ -1,6 +1,6 @@
 /** Logs that are not quite etcd's own, or not whole. The lines are written after the forms of their programs. */
 import { expect, test } from "vitest";
-import { answerTo, jsonLine } from "./reading.js";
+import { answerTo, jsonLine } from "./reading.ts";
 
 const talos = (state: string, text: string) =>
   `10.0.0.2: user: warning: [2026-03-14T09:00:00.1Z]: [talos] service[etcd](${state}): ${text}`;

@@ -1,11 +1,11 @@
 import { expect, test } from "vitest";
-import { ageMs, isFollowedBy, isOngoing, lastEvent } from "../../../src/engine/diagnosis/judges/log-events.js";
-import type { ClusterEvidence, MemberEvidence } from "../../../src/engine/diagnosis/evidence/cluster-evidence.js";
-import type { LogEvent, LogEvidence } from "../../../src/engine/diagnosis/evidence/log-evidence.js";
-import { timelineOf } from "../../../src/engine/diagnosis/evidence/timeline.js";
-import { plain } from "../../../src/render/style.js";
-import { timelineLines } from "../../../src/render/timeline-text.js";
-import { read, sample } from "./reading.js";
+import { ageMs, isFollowedBy, isOngoing, lastEvent } from "../../../src/engine/diagnosis/judges/log-events.ts";
+import type { ClusterEvidence, MemberEvidence } from "../../../src/engine/diagnosis/evidence/cluster-evidence.ts";
+import type { LogEvent, LogEvidence } from "../../../src/engine/diagnosis/evidence/log-evidence.ts";
+import { timelineOf } from "../../../src/engine/diagnosis/evidence/timeline.ts";
+import { plain } from "../../../src/render/style.ts";
+import { timelineLines } from "../../../src/render/timeline-text.ts";
+import { read, sample } from "./reading.ts";
 
 const begin = Date.parse("2026-12-26T23:59:00Z");
 

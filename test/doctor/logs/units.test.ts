@@ -1,6 +1,6 @@
 /** What doctor answers to systemd's complaints about a unit, in old and new wordings. */
 import { expect, test } from "vitest";
-import { answerTo, jsonLine as line } from "./reading.js";
+import { answerTo, jsonLine as line } from "./reading.ts";
 
 const file = "/etc/systemd/system/etcd.service";
 const systemd = (message: string): string => `Mar 14 09:00:00 a systemd[1]: ${message}`;

@@ -1,6 +1,6 @@
 /** Answers to excerpts name everybody who is affected, and their advice leads to the end. */
 import { expect, test } from "vitest";
-import { answerTo, jsonLine as line } from "./reading.js";
+import { answerTo, jsonLine as line } from "./reading.ts";
 
 const firstOf = async (...lines: readonly string[]) => (await answerTo(lines.join("\n"))).findings[0];
 const adviceTo = async (...lines: readonly string[]): Promise<string> => JSON.stringify(await firstOf(...lines));

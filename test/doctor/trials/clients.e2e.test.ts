@@ -2,14 +2,14 @@
 import { connect } from "node:net";
 import { setTimeout as sleep } from "node:timers/promises";
 import { expect } from "vitest";
-import { openClient } from "../../etcd-client/client.js";
-import type { RealEtcd } from "../../support/real-etcd.js";
-import { runTrials } from "./run-trials.js";
-import { localShell } from "./shell.js";
-import { compactAll } from "./staging/filling.js";
-import { httpText } from "./staging/http-client.js";
-import { endpointsOf, logsOf, memberOf, mustCtl, plainEtcd, untilLogged } from "./staging/plain-etcd.js";
-import type { Scene, Setting } from "./trial.js";
+import { openClient } from "../../etcd-client/client.ts";
+import type { RealEtcd } from "../../support/real-etcd.ts";
+import { runTrials } from "./run-trials.ts";
+import { localShell } from "./shell.ts";
+import { compactAll } from "./staging/filling.ts";
+import { httpText } from "./staging/http-client.ts";
+import { endpointsOf, logsOf, memberOf, mustCtl, plainEtcd, untilLogged } from "./staging/plain-etcd.ts";
+import type { Scene, Setting } from "./trial.ts";
 
 const sceneOf = (etcd: RealEtcd, looks: Scene["looks"] = { endpoints: endpointsOf(etcd) }): Scene => ({
   looks,

@@ -2,13 +2,13 @@
 import { rmSync, statfsSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect } from "vitest";
-import type { Diagnosis } from "../../../src/engine/diagnosis/diagnosis.js";
-import { until } from "../../lab/execute.js";
-import { smallDisk } from "../../support/small-disk.js";
-import { runTrials } from "./run-trials.js";
-import { localShell, runAdvice } from "./shell.js";
-import { compactAll, fill, smallEtcd } from "./staging/filling.js";
-import { acceptWrites, endpointsOf, logsOf, memberOf, mustCtl, plainEtcd } from "./staging/plain-etcd.js";
+import type { Diagnosis } from "../../../src/engine/diagnosis/diagnosis.ts";
+import { until } from "../../lab/execute.ts";
+import { smallDisk } from "../../support/small-disk.ts";
+import { runTrials } from "./run-trials.ts";
+import { localShell, runAdvice } from "./shell.ts";
+import { compactAll, fill, smallEtcd } from "./staging/filling.ts";
+import { acceptWrites, endpointsOf, logsOf, memberOf, mustCtl, plainEtcd } from "./staging/plain-etcd.ts";
 
 runTrials([
   {

@@ -2,8 +2,8 @@
 import { copyFileSync, renameSync, truncateSync } from "node:fs";
 import { join } from "node:path";
 import { expect } from "vitest";
-import type { Finding } from "../../../src/engine/diagnosis/finding.js";
-import { damageLog, databaseIn, losePages } from "./ending/damage.js";
+import type { Finding } from "../../../src/engine/diagnosis/finding.ts";
+import { damageLog, databaseIn, losePages } from "./ending/damage.ts";
 import {
   everyLine,
   failsUnder,
@@ -14,12 +14,12 @@ import {
   startUnder,
   withKeys,
   type Staged,
-} from "./ending/members.js";
-import { runTrials } from "./run-trials.js";
-import { commandsIn, localShell, runAdvice } from "./shell.js";
-import { fill, smallEtcd } from "./staging/filling.js";
-import { acceptWrites, endpointsOf, logsOf, memberOf, mustCtl } from "./staging/plain-etcd.js";
-import type { Scene, Setting } from "./trial.js";
+} from "./ending/members.ts";
+import { runTrials } from "./run-trials.ts";
+import { commandsIn, localShell, runAdvice } from "./shell.ts";
+import { fill, smallEtcd } from "./staging/filling.ts";
+import { acceptWrites, endpointsOf, logsOf, memberOf, mustCtl } from "./staging/plain-etcd.ts";
+import type { Scene, Setting } from "./trial.ts";
 
 const folderFirst = ({ member }: Staged): Scene["looks"] => ({
   folder: ["--data-dir", member.dataDir],

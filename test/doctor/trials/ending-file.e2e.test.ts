@@ -1,12 +1,12 @@
 /** With a cluster file, the advice names quorate's own verbs, and they are run as printed. */
 import { cpSync, readFileSync, rmSync } from "node:fs";
 import { expect } from "vitest";
-import { said } from "../../cli/quorate.js";
-import { until } from "../../lab/execute.js";
-import { changeValues, damageLog, losePages } from "./ending/damage.js";
-import { fileCluster, type FileCluster } from "./ending/from-file.js";
-import { withKeys } from "./ending/members.js";
-import { runTrials } from "./run-trials.js";
+import { said } from "../../cli/quorate.ts";
+import { until } from "../../lab/execute.ts";
+import { changeValues, damageLog, losePages } from "./ending/damage.ts";
+import { fileCluster, type FileCluster } from "./ending/from-file.ts";
+import { withKeys } from "./ending/members.ts";
+import { runTrials } from "./run-trials.ts";
 
 async function failsToStart({ operator }: FileCluster, cause: string): Promise<void> {
   const up = await operator.quorate("up", "--yes");

@@ -1,9 +1,9 @@
 /** One of three members ends or differs, while the others have a quorum. There is no cluster file. */
 import { cpSync, renameSync } from "node:fs";
 import { expect } from "vitest";
-import { until } from "../../lab/execute.js";
-import { harms } from "../../truth/catalogue/harms.js";
-import { changeValues } from "./ending/damage.js";
+import { until } from "../../lab/execute.ts";
+import { harms } from "../../truth/catalogue/harms.ts";
+import { changeValues } from "./ending/damage.ts";
 import {
   changeMembers,
   everyLine,
@@ -14,10 +14,10 @@ import {
   follow,
   withKeys,
   type Staged,
-} from "./ending/members.js";
-import { runTrials } from "./run-trials.js";
-import { endpointsOf, logsOf, memberOf, untilLogged } from "./staging/plain-etcd.js";
-import type { Scene, Setting } from "./trial.js";
+} from "./ending/members.ts";
+import { runTrials } from "./run-trials.ts";
+import { endpointsOf, logsOf, memberOf, untilLogged } from "./staging/plain-etcd.ts";
+import type { Scene, Setting } from "./trial.ts";
 
 async function withoutThird(setting: Setting, args: readonly string[] = []): Promise<Staged> {
   const staged = await withKeys(setting, 3, args);

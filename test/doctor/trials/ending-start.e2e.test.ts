@@ -5,12 +5,12 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { createServer } from "node:net";
 import { join } from "node:path";
 import { expect } from "vitest";
-import { databaseIn } from "./ending/damage.js";
-import { everyLine, failsUnder, failsWith, putKeys, withKeys, type Staged } from "./ending/members.js";
-import { runTrials } from "./run-trials.js";
-import { localShell } from "./shell.js";
-import { acceptWrites, endpointsOf, logsOf, memberOf, plainEtcd, untilLogged } from "./staging/plain-etcd.js";
-import type { Scene, Setting } from "./trial.js";
+import { databaseIn } from "./ending/damage.ts";
+import { everyLine, failsUnder, failsWith, putKeys, withKeys, type Staged } from "./ending/members.ts";
+import { runTrials } from "./run-trials.ts";
+import { localShell } from "./shell.ts";
+import { acceptWrites, endpointsOf, logsOf, memberOf, plainEtcd, untilLogged } from "./staging/plain-etcd.ts";
+import type { Scene, Setting } from "./trial.ts";
 
 async function stopped(setting: Setting): Promise<Staged> {
   const staged = await withKeys(setting, 1);

@@ -1,7 +1,7 @@
 /** Compares a diagnosis with what was really done to the cluster. */
-import type { Diagnosis } from "../../../src/engine/diagnosis/diagnosis.js";
-import type { Finding } from "../../../src/engine/diagnosis/finding.js";
-import type { Truth } from "./trial.js";
+import type { Diagnosis } from "../../../src/engine/diagnosis/diagnosis.ts";
+import type { Finding } from "../../../src/engine/diagnosis/finding.ts";
+import type { Truth } from "./trial.ts";
 
 export interface Grade {
   /** wrong: a false statement. not known: none, but the true cause is not first either. */

@@ -1,12 +1,12 @@
 /** Nothing is wrong, so no fault may be named, however busy the machine is. */
 import { setTimeout as sleep } from "node:timers/promises";
-import { until } from "../../lab/execute.js";
-import { runTrials } from "./run-trials.js";
-import { runAdvice } from "./shell.js";
-import { pause } from "./slow/faults.js";
-import { isQuick, repeat } from "./slow/load.js";
-import { builtCluster, plainCluster, plainEtcd, rolesIn, started, untilLogged, type Staged } from "./slow/staged.js";
-import type { Scene, Setting } from "./trial.js";
+import { until } from "../../lab/execute.ts";
+import { runTrials } from "./run-trials.ts";
+import { runAdvice } from "./shell.ts";
+import { pause } from "./slow/faults.ts";
+import { isQuick, repeat } from "./slow/load.ts";
+import { builtCluster, plainCluster, plainEtcd, rolesIn, started, untilLogged, type Staged } from "./slow/staged.ts";
+import type { Scene, Setting } from "./trial.ts";
 
 const builtScene = ({ endpoints, logs, shell }: Staged): Scene => ({ looks: { file: [], endpoints, logs }, shell });
 

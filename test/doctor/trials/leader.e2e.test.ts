@@ -1,12 +1,12 @@
 /** No leader, on local members. */
 import { expect } from "vitest";
-import { until } from "../../lab/execute.js";
-import { freePorts } from "../../support/free-ports.js";
-import type { RealEtcd } from "../../support/real-etcd.js";
-import { follow, withKeys } from "./ending/members.js";
-import { runTrials } from "./run-trials.js";
-import { localShell } from "./shell.js";
-import { failedProbe } from "./staging/peer-certificates.js";
+import { until } from "../../lab/execute.ts";
+import { freePorts } from "../../support/free-ports.ts";
+import type { RealEtcd } from "../../support/real-etcd.ts";
+import { follow, withKeys } from "./ending/members.ts";
+import { runTrials } from "./run-trials.ts";
+import { localShell } from "./shell.ts";
+import { failedProbe } from "./staging/peer-certificates.ts";
 import {
   acceptWrites,
   endpointsOf,
@@ -16,7 +16,7 @@ import {
   namesFor,
   plainEtcd,
   untilLogged,
-} from "./staging/plain-etcd.js";
+} from "./staging/plain-etcd.ts";
 
 const untilNoLeader = (etcd: RealEtcd): Promise<void> =>
   until("m1 has no leader", 60_000, async () => {

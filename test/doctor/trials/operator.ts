@@ -1,5 +1,5 @@
 /** A person who follows doctor's steps for plain etcd, word for word, and has no ideas of their own. */
-import type { Step } from "../../../src/base/errors/remedy.js";
+import type { Step } from "../../../src/base/errors/remedy.ts";
 import { setTimeout as sleep } from "node:timers/promises";
 
 export interface Hands {

@@ -1,9 +1,9 @@
 /** What trials leave behind: the evidence of each look, beside the truth and the grade. */
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { project } from "../../lab/folders.js";
-import type { Grade } from "./grade.js";
-import type { Truth } from "./trial.js";
+import { project } from "../../lab/folders.ts";
+import type { Grade } from "./grade.ts";
+import type { Truth } from "./trial.ts";
 
 export const outcomesFolder = process.env["QUORATE_DOCTOR_OUTCOMES"] ?? join(project, ".cache", "doctor");
 

@@ -2,10 +2,10 @@
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { brotliCompressSync, brotliDecompressSync } from "node:zlib";
-import { project } from "../../lab/folders.js";
-import { bundlePath, type Outcome } from "./outcomes.js";
-import type { Truth } from "./trial.js";
-import { withoutMachine } from "./without-machine.js";
+import { project } from "../../lab/folders.ts";
+import { bundlePath, type Outcome } from "./outcomes.ts";
+import type { Truth } from "./trial.ts";
+import { withoutMachine } from "./without-machine.ts";
 
 export const recordedFolder = join(project, "test", "doctor", "recorded");
 

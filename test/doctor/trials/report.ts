@@ -3,12 +3,12 @@
  * the saved evidence again. With `--all`, every look is listed that was not right. With `--record`, the evidence
  * of the trials that were right replaces that in test/doctor/recorded.
  */
-import { diagnose } from "../../../src/engine/diagnosis/diagnose.js";
-import { everyJudge } from "../../../src/engine/diagnosis/judges/every-judge.js";
-import { readBundle } from "../../../src/jobs/doctor/bundle.js";
-import { grade } from "./grade.js";
-import { bundlePath, savedOutcomes, type Outcome } from "./outcomes.js";
-import { record } from "./recordings.js";
+import { diagnose } from "../../../src/engine/diagnosis/diagnose.ts";
+import { everyJudge } from "../../../src/engine/diagnosis/judges/every-judge.ts";
+import { readBundle } from "../../../src/jobs/doctor/bundle.ts";
+import { grade } from "./grade.ts";
+import { bundlePath, savedOutcomes, type Outcome } from "./outcomes.ts";
+import { record } from "./recordings.ts";
 
 const leastShareRight = 0.9;
 

@@ -1,13 +1,13 @@
 /** Makes a test of each trial and line of etcd. */
 import { rmSync } from "node:fs";
 import { expect, test } from "vitest";
-import type { Diagnosis } from "../../../src/engine/diagnosis/diagnosis.js";
-import { until } from "../../lab/execute.js";
-import { oneOf } from "../../support/matrix.js";
-import { grade } from "./grade.js";
-import { bundlePath, saveOutcome, type Look, type Outcome } from "./outcomes.js";
-import { quoted, runAdvice } from "./shell.js";
-import type { Line, Scene, Trial, Truth } from "./trial.js";
+import type { Diagnosis } from "../../../src/engine/diagnosis/diagnosis.ts";
+import { until } from "../../lab/execute.ts";
+import { oneOf } from "../../support/matrix.ts";
+import { grade } from "./grade.ts";
+import { bundlePath, saveOutcome, type Look, type Outcome } from "./outcomes.ts";
+import { quoted, runAdvice } from "./shell.ts";
+import type { Line, Scene, Trial, Truth } from "./trial.ts";
 
 const versions: Readonly<Record<Line, string>> = { "3.4": "3.4.23", "3.5": "3.5.30", "3.6": "3.6.16" };
 

@@ -2,12 +2,12 @@
 import { renameSync } from "node:fs";
 import { join } from "node:path";
 import { expect } from "vitest";
-import type { Diagnosis } from "../../../src/engine/diagnosis/diagnosis.js";
-import { until } from "../../lab/execute.js";
-import { freePorts } from "../../support/free-ports.js";
-import { changeMembers, everyLine, failsWith, follow, idOf, withKeys } from "./ending/members.js";
-import { runTrials } from "./run-trials.js";
-import { localShell, quoted } from "./shell.js";
+import type { Diagnosis } from "../../../src/engine/diagnosis/diagnosis.ts";
+import { until } from "../../lab/execute.ts";
+import { freePorts } from "../../support/free-ports.ts";
+import { changeMembers, everyLine, failsWith, follow, idOf, withKeys } from "./ending/members.ts";
+import { runTrials } from "./run-trials.ts";
+import { localShell, quoted } from "./shell.ts";
 import {
   acceptWrites,
   endpointsOf,
@@ -17,7 +17,7 @@ import {
   mustCtl,
   plainEtcd,
   untilLogged,
-} from "./staging/plain-etcd.js";
+} from "./staging/plain-etcd.ts";
 
 const forcing = "--force-new-cluster";
 

@@ -1,11 +1,11 @@
 /** The shell of an operator, in which advised commands run as they were printed. */
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { execute, type Ended } from "../../lab/execute.js";
-import { project } from "../../lab/folders.js";
-import type { Operator } from "../../lab/operator.js";
-import { etcdFolder } from "../../support/etcd-binaries.js";
-import { plainOutput } from "../../support/plain-output.js";
+import { execute, type Ended } from "../../lab/execute.ts";
+import { project } from "../../lab/folders.ts";
+import type { Operator } from "../../lab/operator.ts";
+import { etcdFolder } from "../../support/etcd-binaries.ts";
+import { plainOutput } from "../../support/plain-output.ts";
 
 export type Shell = (command: string) => Promise<Ended>;
 

@@ -1,12 +1,12 @@
 /** Clients that make a sound member slow, or will. */
 import { execFileSync } from "node:child_process";
 import { setTimeout as sleep } from "node:timers/promises";
-import { until } from "../../lab/execute.js";
-import { needProgram } from "../../support/programs.js";
-import { runTrials } from "./run-trials.js";
-import { flood, leakConnections, leakWatches, listAll } from "./slow/clients.js";
-import { fill, isQuick, repeat } from "./slow/load.js";
-import { metricOf, must, plainCluster, untilLogged, type Staged, type StagedMember } from "./slow/staged.js";
+import { until } from "../../lab/execute.ts";
+import { needProgram } from "../../support/programs.ts";
+import { runTrials } from "./run-trials.ts";
+import { flood, leakConnections, leakWatches, listAll } from "./slow/clients.ts";
+import { fill, isQuick, repeat } from "./slow/load.ts";
+import { metricOf, must, plainCluster, untilLogged, type Staged, type StagedMember } from "./slow/staged.ts";
 
 const prlimit = needProgram("prlimit");
 const watchers = "etcd_debugging_mvcc_watcher_total";

@@ -4,12 +4,12 @@ import { once } from "node:events";
 import { closeSync, openSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { machine } from "node:os";
-import { needProgram } from "../../support/programs.js";
-import { until } from "../../support/until.js";
-import { runTrials } from "./run-trials.js";
-import type { End } from "./slow/load.js";
-import { must, plainEtcd, rolesIn, started, untilLogged } from "./slow/staged.js";
-import type { Setting } from "./trial.js";
+import { needProgram } from "../../support/programs.ts";
+import { until } from "../../support/until.ts";
+import { runTrials } from "./run-trials.ts";
+import type { End } from "./slow/load.ts";
+import { must, plainEtcd, rolesIn, started, untilLogged } from "./slow/staged.ts";
+import type { Setting } from "./trial.ts";
 
 const faketime = needProgram("faketime");
 const emulator = join(dirname(needProgram("qemu-x86_64")), `qemu-${machine()}`);

@@ -1,13 +1,13 @@
 /** Members that wait for a paused peer, or for the network. */
 import { setTimeout as sleep } from "node:timers/promises";
-import { until } from "../../lab/execute.js";
-import { runTrials } from "./run-trials.js";
-import { leakWatches } from "./slow/clients.js";
-import { farPeers } from "./slow/far-peers.js";
-import { pause } from "./slow/faults.js";
-import { isQuick, lightLoad } from "./slow/load.js";
-import { builtCluster, linesWith, logsOf, metricOf, plainCluster, rolesIn, untilLogged } from "./slow/staged.js";
-import type { StagedMember } from "./slow/staged.js";
+import { until } from "../../lab/execute.ts";
+import { runTrials } from "./run-trials.ts";
+import { leakWatches } from "./slow/clients.ts";
+import { farPeers } from "./slow/far-peers.ts";
+import { pause } from "./slow/faults.ts";
+import { isQuick, lightLoad } from "./slow/load.ts";
+import { builtCluster, linesWith, logsOf, metricOf, plainCluster, rolesIn, untilLogged } from "./slow/staged.ts";
+import type { StagedMember } from "./slow/staged.ts";
 
 const waited = /trace\[\d+\] (range|put)/;
 const watchers = "etcd_debugging_mvcc_watcher_total";

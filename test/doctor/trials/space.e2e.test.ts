@@ -1,14 +1,14 @@
 /** `database space exceeded`. */
 import { expect } from "vitest";
-import { until } from "../../lab/execute.js";
-import { DatabaseCluster } from "../../maintenance/database-cluster.js";
-import type { RealEtcd } from "../../support/real-etcd.js";
-import { fillQuota } from "../../truth/catalogue/faults.js";
-import { runTrials } from "./run-trials.js";
-import { localShell, runAdvice } from "./shell.js";
-import { compactAll, fill, quotaBytes, smallEtcd, statusOf } from "./staging/filling.js";
-import { acceptWrites, endpointsOf, mustCtl } from "./staging/plain-etcd.js";
-import type { Scene } from "./trial.js";
+import { until } from "../../lab/execute.ts";
+import { DatabaseCluster } from "../../maintenance/database-cluster.ts";
+import type { RealEtcd } from "../../support/real-etcd.ts";
+import { fillQuota } from "../../truth/catalogue/faults.ts";
+import { runTrials } from "./run-trials.ts";
+import { localShell, runAdvice } from "./shell.ts";
+import { compactAll, fill, quotaBytes, smallEtcd, statusOf } from "./staging/filling.ts";
+import { acceptWrites, endpointsOf, mustCtl } from "./staging/plain-etcd.ts";
+import type { Scene } from "./trial.ts";
 
 const hot = (): string => "/jobs/hot";
 const fresh = (index: number): string => `/events/all/${index}`;

@@ -1,9 +1,9 @@
 /** One certificate on all members. */
 import { copyFileSync } from "node:fs";
-import { runTrials } from "./run-trials.js";
-import { localShell } from "./shell.js";
-import { bothAddresses, failedProbe, tlsCluster } from "./staging/peer-certificates.js";
-import { acceptWrites, endpointsOf, logsOf, memberOf, untilLogged } from "./staging/plain-etcd.js";
+import { runTrials } from "./run-trials.ts";
+import { localShell } from "./shell.ts";
+import { bothAddresses, failedProbe, tlsCluster } from "./staging/peer-certificates.ts";
+import { acceptWrites, endpointsOf, logsOf, memberOf, untilLogged } from "./staging/plain-etcd.ts";
 
 runTrials([
   {

@@ -1,9 +1,9 @@
 /** `rejected connection` between members. */
 import { copyFileSync } from "node:fs";
 import { join } from "node:path";
-import { testAuthority } from "../../support/test-certificates.js";
-import { runTrials } from "./run-trials.js";
-import { localShell } from "./shell.js";
+import { testAuthority } from "../../support/test-certificates.ts";
+import { runTrials } from "./run-trials.ts";
+import { localShell } from "./shell.ts";
 import {
   address,
   bothAddresses,
@@ -13,8 +13,8 @@ import {
   tlsCluster,
   validFromTomorrow,
   withPeerCertificate,
-} from "./staging/peer-certificates.js";
-import { acceptWrites, endpointsOf, isConnected, logsOf, memberOf, untilLogged } from "./staging/plain-etcd.js";
+} from "./staging/peer-certificates.ts";
+import { acceptWrites, endpointsOf, isConnected, logsOf, memberOf, untilLogged } from "./staging/plain-etcd.ts";
 
 runTrials([
   {

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
-import { adviceIn, type Patient } from "./advice.js";
-import type { Answer, Report } from "./answer.js";
+import { adviceIn, type Patient } from "./advice.ts";
+import type { Answer, Report } from "./answer.ts";
 
 const refusal = (...problems: Report[]): Answer => ({ words: ["up"], code: 1, documents: [{ problems }] });
 

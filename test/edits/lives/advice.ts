@@ -1,6 +1,6 @@
 /** Reads quorate's advice as a person who can look at the hosts that it names, and at no other. Pure. */
-import { reportsIn, textOf, type AdvisedStep, type Answer, type Report } from "./answer.js";
-import type { Sickness } from "./sickness.js";
+import { reportsIn, textOf, type AdvisedStep, type Answer, type Report } from "./answer.ts";
+import type { Sickness } from "./sickness.ts";
 
 /** A sick host, with the words by which a report may name it. */
 export interface Patient {

@@ -5,7 +5,7 @@ import { appendFileSync } from "node:fs";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { setTimeout as pause } from "node:timers/promises";
-import type { Transcript } from "../../repairs/transcript.js";
+import type { Transcript } from "../../repairs/transcript.ts";
 
 export interface AdvisedStep {
   readonly text: string;

@@ -1,6 +1,6 @@
 /** The clients of a life, each with the access that it must have. */
 import { join } from "node:path";
-import type { Credentials } from "./site.js";
+import type { Credentials } from "./site.ts";
 
 /** `changing` lasts from the consent to a revocation or a new CA until that has finished. */
 export type Access = "allowed" | "changing" | "revoked" | "of a dropped CA";

@@ -1,8 +1,8 @@
 /** The cluster file of a life, and its edits. Pure. */
-import { changed, type Changes, type File } from "../edit.js";
-import { hostEdits } from "../host-edits.js";
-import { localEdits } from "../cases.js";
-import type { Seat } from "./life.js";
+import { changed, type Changes, type File } from "../edit.ts";
+import { hostEdits } from "../host-edits.ts";
+import { localEdits } from "../cases.ts";
+import type { Seat } from "./life.ts";
 
 interface Paths {
   readonly data?: string;

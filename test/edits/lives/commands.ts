@@ -1,15 +1,15 @@
 /** Runs one command of quorate, lets a fault meet it, and judges what it has done to the cluster and its clients. */
-import type { Transcript } from "../../repairs/transcript.js";
-import { answerOf, hasRun, reasonOf, reportsIn, textOf, type Answer, type Document } from "./answer.js";
-import type { Clients } from "./clients.js";
-import type { Member } from "./cluster-file.js";
-import type { Judge } from "./judge.js";
-import type { Ledger, Span } from "./ledger.js";
-import type { Fault } from "./life.js";
-import type { Hosts } from "./sickness.js";
-import type { Desk, Site } from "./site.js";
-import { Complaint, type LastingRun } from "./verdicts.js";
-import type { Writer } from "./writer.js";
+import type { Transcript } from "../../repairs/transcript.ts";
+import { answerOf, hasRun, reasonOf, reportsIn, textOf, type Answer, type Document } from "./answer.ts";
+import type { Clients } from "./clients.ts";
+import type { Member } from "./cluster-file.ts";
+import type { Judge } from "./judge.ts";
+import type { Ledger, Span } from "./ledger.ts";
+import type { Fault } from "./life.ts";
+import type { Hosts } from "./sickness.ts";
+import type { Desk, Site } from "./site.ts";
+import { Complaint, type LastingRun } from "./verdicts.ts";
+import type { Writer } from "./writer.ts";
 
 export interface Scene {
   readonly site: Site;

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
-import { editNames, memberAt, toggled, withPath, dataOf, type LifeFile } from "./cluster-file.js";
-import { drawnLife, faultKinds, lifeNamed, operationKinds } from "./generate.js";
-import { describeLife } from "./life.js";
+import { editNames, memberAt, toggled, withPath, dataOf, type LifeFile } from "./cluster-file.ts";
+import { drawnLife, faultKinds, lifeNamed, operationKinds } from "./generate.ts";
+import { describeLife } from "./life.ts";
 
 const twelveFrom = (from: number) => Array.from({ length: 12 }, (_, at) => drawnLife(from + at, 12));
 

@@ -1,8 +1,8 @@
 /** The lives: one for each seed, and a few short ones with names. */
-import { Dice } from "../../heal/dice.js";
-import { editNames } from "./cluster-file.js";
-import { colleaguesCommands, handEdits, losses, seats } from "./life.js";
-import type { DiskFault, Fault, Life, Operation, Seat, Timing, Turn } from "./life.js";
+import { Dice } from "../../heal/dice.ts";
+import { editNames } from "./cluster-file.ts";
+import { colleaguesCommands, handEdits, losses, seats } from "./life.ts";
+import type { DiskFault, Fault, Life, Operation, Seat, Timing, Turn } from "./life.ts";
 
 const drawOperation: { readonly [Kind in Operation["kind"]]: (dice: Dice) => Operation } = {
   edit: (dice) => ({ kind: "edit", edit: dice.pick(editNames) }),

@@ -1,13 +1,13 @@
 /** Judges a cluster by etcdctl, over new connections, and by /proc. It never asks quorate. */
 import { setTimeout as pause } from "node:timers/promises";
-import type { Transcript } from "../../repairs/transcript.js";
-import { writtenPrefix } from "../writer.js";
-import type { Client, Clients } from "./clients.js";
-import type { Member } from "./cluster-file.js";
-import type { Ledger } from "./ledger.js";
-import { etcdOn, runningOn } from "./processes.js";
-import type { Site } from "./site.js";
-import { complain, lostWrites, otherMembers, unmetSettings } from "./verdicts.js";
+import type { Transcript } from "../../repairs/transcript.ts";
+import { writtenPrefix } from "../writer.ts";
+import type { Client, Clients } from "./clients.ts";
+import type { Member } from "./cluster-file.ts";
+import type { Ledger } from "./ledger.ts";
+import { etcdOn, runningOn } from "./processes.ts";
+import type { Site } from "./site.ts";
+import { complain, lostWrites, otherMembers, unmetSettings } from "./verdicts.ts";
 
 const quorum = 2;
 const readSeconds = 3;

@@ -1,11 +1,11 @@
 /** What the operator does in each kind of operation. */
-import { hasRun, type Answer } from "./answer.js";
-import { application } from "./clients.js";
-import { disks, edited, toggled, withPath, type LifeFile } from "./cluster-file.js";
-import type { Blow, Commands, Scene } from "./commands.js";
-import { seats, type Operation, type Turn } from "./life.js";
-import type { Operator, Task } from "./operator.js";
-import { complain, silentUndo } from "./verdicts.js";
+import { hasRun, type Answer } from "./answer.ts";
+import { application } from "./clients.ts";
+import { disks, edited, toggled, withPath, type LifeFile } from "./cluster-file.ts";
+import type { Blow, Commands, Scene } from "./commands.ts";
+import { seats, type Operation, type Turn } from "./life.ts";
+import type { Operator, Task } from "./operator.ts";
+import { complain, silentUndo } from "./verdicts.ts";
 
 type Of<Kind> = Extract<Operation, { readonly kind: Kind }>;
 

@@ -1,12 +1,12 @@
 /** An operator who runs a command, and then follows quorate's advice until the cluster is healthy and the work done. */
-import { adviceIn, type Patient } from "./advice.js";
-import { reasonOf, type Answer } from "./answer.js";
-import { application } from "./clients.js";
-import { clusterName } from "./cluster-file.js";
-import { electionSeconds, isUndoOfRestore, verbOf, type Blow, type Commands, type Scene } from "./commands.js";
-import { seats } from "./life.js";
-import type { Sickness } from "./sickness.js";
-import { complain, Complaint } from "./verdicts.js";
+import { adviceIn, type Patient } from "./advice.ts";
+import { reasonOf, type Answer } from "./answer.ts";
+import { application } from "./clients.ts";
+import { clusterName } from "./cluster-file.ts";
+import { electionSeconds, isUndoOfRestore, verbOf, type Blow, type Commands, type Scene } from "./commands.ts";
+import { seats } from "./life.ts";
+import type { Sickness } from "./sickness.ts";
+import { complain, Complaint } from "./verdicts.ts";
 
 export interface Task {
   readonly words: readonly string[];

@@ -1,9 +1,9 @@
 /** The command line of `npm run test:edits -- --lives N`. */
 import { join, resolve } from "node:path";
 import { parseArgs } from "node:util";
-import { project } from "../../lab/folders.js";
-import { lastFailures, type Options } from "../../lab/generator.js";
-import { releaseNamed, wholeNumber } from "../../repairs/options.js";
+import { project } from "../../lab/folders.ts";
+import { lastFailures, type Options } from "../../lab/generator.ts";
+import { releaseNamed, wholeNumber } from "../../repairs/options.ts";
 
 export const usage = `npm run test:edits -- --lives N [--from SEED] | --only ID,… | --lives --failed
   [--team] [--operations N] [--list] [--jobs N] [--release COMMIT] [--results FILE] [--keep]`;

@@ -1,8 +1,8 @@
 /** What /proc says about the etcd of a host. Reading it costs no process, so it can be asked often. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import type { LabHost } from "../../lab/host.js";
-import { childrenOf } from "../../lab/process.js";
+import type { LabHost } from "../../lab/host.ts";
+import { childrenOf } from "../../lab/process.ts";
 
 export interface Running {
   readonly flags: Readonly<Record<string, string>>;

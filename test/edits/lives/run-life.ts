@@ -1,19 +1,19 @@
 /** One life on its site, from the first start to the last operation or the first complaint. */
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
-import type { Verdict } from "../../lab/generator.js";
-import type { Transcript } from "../../repairs/transcript.js";
-import { application, Clients } from "./clients.js";
-import { Commands, type Scene } from "./commands.js";
-import { Judge } from "./judge.js";
-import { Ledger } from "./ledger.js";
-import { describeLife, describeTurn, seats, type Life } from "./life.js";
-import { Performance } from "./operations.js";
-import { Operator } from "./operator.js";
-import { Hosts } from "./sickness.js";
-import type { Site } from "./site.js";
-import { Complaint } from "./verdicts.js";
-import { Writer } from "./writer.js";
+import type { Verdict } from "../../lab/generator.ts";
+import type { Transcript } from "../../repairs/transcript.ts";
+import { application, Clients } from "./clients.ts";
+import { Commands, type Scene } from "./commands.ts";
+import { Judge } from "./judge.ts";
+import { Ledger } from "./ledger.ts";
+import { describeLife, describeTurn, seats, type Life } from "./life.ts";
+import { Performance } from "./operations.ts";
+import { Operator } from "./operator.ts";
+import { Hosts } from "./sickness.ts";
+import type { Site } from "./site.ts";
+import { Complaint } from "./verdicts.ts";
+import { Writer } from "./writer.ts";
 
 /** Leaves a cluster with a writer and a backup, and a colleague who has the records. */
 async function begin(scene: Scene, commands: Commands, operator: Operator): Promise<Writer> {

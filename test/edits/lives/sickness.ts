@@ -2,15 +2,15 @@
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
-import type { Disk } from "../../lab/disks.js";
-import { until } from "../../lab/execute.js";
-import { limitCpu } from "../../lab/faults.js";
-import type { LabHost } from "../../lab/host.js";
-import type { Transcript } from "../../repairs/transcript.js";
-import { dataOf, walOf, type Member } from "./cluster-file.js";
-import type { DiskFault, HostFault } from "./life.js";
-import { etcdOn, runningOn } from "./processes.js";
-import type { Site } from "./site.js";
+import type { Disk } from "../../lab/disks.ts";
+import { until } from "../../lab/execute.ts";
+import { limitCpu } from "../../lab/faults.ts";
+import type { LabHost } from "../../lab/host.ts";
+import type { Transcript } from "../../repairs/transcript.ts";
+import { dataOf, walOf, type Member } from "./cluster-file.ts";
+import type { DiskFault, HostFault } from "./life.ts";
+import { etcdOn, runningOn } from "./processes.ts";
+import type { Site } from "./site.ts";
 
 /** A fault that lasts until somebody does something about it. */
 export interface Sickness {

@@ -3,17 +3,17 @@ import type { ChildProcess } from "node:child_process";
 import { cpSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { parse, stringify } from "yaml";
-import { Disk } from "../../lab/disks.js";
-import type { Ended } from "../../lab/execute.js";
-import { labFolder } from "../../lab/folders.js";
-import type { LabHost } from "../../lab/host.js";
-import { createLab, type Lab } from "../../lab/lab.js";
-import { etcdFolder } from "../../support/etcd-binaries.js";
-import { plainOutput } from "../../support/plain-output.js";
-import { usualVersion } from "../cases.js";
-import { application } from "./clients.js";
-import { clusterName, disks, edited, memberAt, urlOf, type LifeFile, type Member } from "./cluster-file.js";
-import { seats, type Life, type Seat, type Turn } from "./life.js";
+import { Disk } from "../../lab/disks.ts";
+import type { Ended } from "../../lab/execute.ts";
+import { labFolder } from "../../lab/folders.ts";
+import type { LabHost } from "../../lab/host.ts";
+import { createLab, type Lab } from "../../lab/lab.ts";
+import { etcdFolder } from "../../support/etcd-binaries.ts";
+import { plainOutput } from "../../support/plain-output.ts";
+import { usualVersion } from "../cases.ts";
+import { application } from "./clients.ts";
+import { clusterName, disks, edited, memberAt, urlOf, type LifeFile, type Member } from "./cluster-file.ts";
+import { seats, type Life, type Seat, type Turn } from "./life.ts";
 
 type Traits = Pick<Life, "data" | "lacksAuth" | "hasDebian13"> & { readonly disksCanHang?: boolean };
 

@@ -1,9 +1,9 @@
 import { describe, expect, test } from "vitest";
-import type { Answer } from "./answer.js";
-import { edited, memberAt, type LifeFile } from "./cluster-file.js";
-import { Ledger } from "./ledger.js";
-import type { Running } from "./processes.js";
-import { lostWrites, otherMembers, silentUndo, unmetSettings } from "./verdicts.js";
+import type { Answer } from "./answer.ts";
+import { edited, memberAt, type LifeFile } from "./cluster-file.ts";
+import { Ledger } from "./ledger.ts";
+import type { Running } from "./processes.ts";
+import { lostWrites, otherMembers, silentUndo, unmetSettings } from "./verdicts.ts";
 
 const member = memberAt("etcd-0", "10.64.3.100");
 const file: LifeFile = { name: "life", etcd: { version: "3.5.30" }, members: [member] };

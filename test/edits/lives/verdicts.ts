@@ -1,7 +1,7 @@
 /** Compares what was seen with what must be. Each function returns its complaints. Pure. */
-import { reportsIn, textOf, type Answer } from "./answer.js";
-import { dataOf, urlOf, walOf, type LifeFile, type Member } from "./cluster-file.js";
-import type { Running } from "./processes.js";
+import { reportsIn, textOf, type Answer } from "./answer.ts";
+import { dataOf, urlOf, walOf, type LifeFile, type Member } from "./cluster-file.ts";
+import type { Running } from "./processes.ts";
 
 /** A fault of quorate. Any other error is the generator's. */
 export class Complaint extends Error {}

@@ -1,10 +1,10 @@
 /** A client with all endpoints that writes throughout a life. */
 import { setTimeout as pause } from "node:timers/promises";
-import type { Transcript } from "../../repairs/transcript.js";
-import { writtenPrefix } from "../writer.js";
-import type { Member } from "./cluster-file.js";
-import type { Ledger } from "./ledger.js";
-import type { Credentials, Site } from "./site.js";
+import type { Transcript } from "../../repairs/transcript.ts";
+import { writtenPrefix } from "../writer.ts";
+import type { Member } from "./cluster-file.ts";
+import type { Ledger } from "./ledger.ts";
+import type { Credentials, Site } from "./site.ts";
 
 const pauseMs = 800;
 const attemptSeconds = 2;

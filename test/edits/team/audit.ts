@@ -1,10 +1,10 @@
 /** Asks every machine what it believes, and compares that with the members and with the life so far. */
-import type { Answer } from "../lives/answer.js";
-import type { Certificate, Sight } from "./certificates.js";
-import { rowsOf, undoneRevocation, unloggedEvents, untrueRows, type AccessEntry, type Row } from "./listing.js";
-import type { Machine } from "./machine.js";
-import { wordsOf } from "./refusals.js";
-import type { Team } from "./team.js";
+import type { Answer } from "../lives/answer.ts";
+import type { Certificate, Sight } from "./certificates.ts";
+import { rowsOf, undoneRevocation, unloggedEvents, untrueRows, type AccessEntry, type Row } from "./listing.ts";
+import type { Machine } from "./machine.ts";
+import { wordsOf } from "./refusals.ts";
+import type { Team } from "./team.ts";
 
 interface Listing {
   readonly certificates?: readonly Row[];

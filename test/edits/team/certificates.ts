@@ -2,12 +2,12 @@
 import { X509Certificate } from "node:crypto";
 import { cpSync } from "node:fs";
 import { join } from "node:path";
-import { must } from "../../lab/execute.js";
-import type { LabHost } from "../../lab/host.js";
-import type { Clients } from "../lives/clients.js";
-import { etcdOn } from "../lives/processes.js";
-import type { Credentials, Site } from "../lives/site.js";
-import { plainSerial, type Enforcement } from "./listing.js";
+import { must } from "../../lab/execute.ts";
+import type { LabHost } from "../../lab/host.ts";
+import type { Clients } from "../lives/clients.ts";
+import { etcdOn } from "../lives/processes.ts";
+import type { Credentials, Site } from "../lives/site.ts";
+import { plainSerial, type Enforcement } from "./listing.ts";
 
 export interface Certificate {
   /** The client or the person. */

@@ -1,12 +1,12 @@
 /** Switches a host off, or puts it back to the disk of its first day in the cluster. */
 import { join } from "node:path";
-import { must } from "../../lab/execute.js";
-import type { LabHost } from "../../lab/host.js";
-import type { Member } from "../lives/cluster-file.js";
-import type { Seat } from "../lives/life.js";
-import { etcdOn } from "../lives/processes.js";
-import type { Fault } from "./life.js";
-import type { Team } from "./team.js";
+import { must } from "../../lab/execute.ts";
+import type { LabHost } from "../../lab/host.ts";
+import type { Member } from "../lives/cluster-file.ts";
+import type { Seat } from "../lives/life.ts";
+import { etcdOn } from "../lives/processes.ts";
+import type { Fault } from "./life.ts";
+import type { Team } from "./team.ts";
 
 /** All that etcd and quorate write on a host, except the binaries, which never change in a life. */
 const copyState = `set -e

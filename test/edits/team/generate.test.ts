@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
-import { drawnLife, lifeNamed } from "./generate.js";
-import { actors, actsOf, describeLife } from "./life.js";
+import { drawnLife, lifeNamed } from "./generate.ts";
+import { actors, actsOf, describeLife } from "./life.ts";
 
 const livesFrom = (from: number, length: number) => Array.from({ length }, (_, at) => drawnLife(from + at, 6));
 

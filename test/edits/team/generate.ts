@@ -1,8 +1,8 @@
 /** The lives of a team: one for each seed, and a few short ones with names. */
-import { Dice } from "../../heal/dice.js";
-import { dealer } from "../lives/generate.js";
-import { seats } from "../lives/life.js";
-import { actors, edits, type Act, type Actor, type Operation, type TeamLife, type Turn } from "./life.js";
+import { Dice } from "../../heal/dice.ts";
+import { dealer } from "../lives/generate.ts";
+import { seats } from "../lives/life.ts";
+import { actors, edits, type Act, type Actor, type Operation, type TeamLife, type Turn } from "./life.ts";
 
 /** Revocations are what copies of the records disagree about, so there are two cards for them. */
 const cards: readonly ((dice: Dice) => Operation)[] = [

@@ -1,12 +1,12 @@
 /** The command of each operation, and what must be true once it has succeeded. */
 import { writeFileSync } from "node:fs";
 import { generateX25519Identity, identityToRecipient } from "age-encryption";
-import type { Answer } from "../lives/answer.js";
-import { application } from "../lives/clients.js";
-import { complain } from "../lives/verdicts.js";
-import type { Certificate } from "./certificates.js";
-import type { Machine } from "./machine.js";
-import type { Team } from "./team.js";
+import type { Answer } from "../lives/answer.ts";
+import { application } from "../lives/clients.ts";
+import { complain } from "../lives/verdicts.ts";
+import type { Certificate } from "./certificates.ts";
+import type { Machine } from "./machine.ts";
+import type { Team } from "./team.ts";
 
 export interface Job {
   readonly words: readonly string[];

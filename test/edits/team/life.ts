@@ -1,5 +1,5 @@
 /** A life of a team is one cluster on hosts, and a sequence of operations by several machines. */
-import type { Seat } from "../lives/life.js";
+import type { Seat } from "../lives/life.ts";
 
 /** `ci` is the runner that starts empty each time. `laptop-2` joins when it is first needed. */
 export const actors = ["laptop", "ci", "backup", "laptop-2"] as const;

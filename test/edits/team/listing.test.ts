@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { undoneRevocation, unloggedEvents, untrueRows, type Enforcement, type Row } from "./listing.js";
+import { undoneRevocation, unloggedEvents, untrueRows, type Enforcement, type Row } from "./listing.ts";
 
 const [a, b, c] = ["10.64.3.100", "10.64.3.101", "10.64.3.102"] as const;
 const valid: Enforcement = {

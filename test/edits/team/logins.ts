@@ -2,12 +2,12 @@
 import { once } from "node:events";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { etcdFolder } from "../../support/etcd-binaries.js";
-import { until } from "../../support/until.js";
-import { usualVersion } from "../cases.js";
-import { edited, urlOf } from "../lives/cluster-file.js";
-import type { Credentials } from "../lives/site.js";
-import type { Team } from "./team.js";
+import { etcdFolder } from "../../support/etcd-binaries.ts";
+import { until } from "../../support/until.ts";
+import { usualVersion } from "../cases.ts";
+import { edited, urlOf } from "../lives/cluster-file.ts";
+import type { Credentials } from "../lives/site.ts";
+import type { Team } from "./team.ts";
 
 /** This user stays for the whole life. */
 export const reader = "reader";

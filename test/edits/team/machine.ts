@@ -2,14 +2,14 @@
 import { cpSync, mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { stringify } from "yaml";
-import type { Transcript } from "../../repairs/transcript.js";
-import { answerOf, reasonOf, reportsIn, textOf, type Answer, type Document } from "../lives/answer.js";
-import { clusterName } from "../lives/cluster-file.js";
-import { limitSeconds } from "../lives/commands.js";
-import type { Credentials, Site } from "../lives/site.js";
-import { Complaint } from "../lives/verdicts.js";
-import type { Certificate } from "./certificates.js";
-import type { Actor } from "./life.js";
+import type { Transcript } from "../../repairs/transcript.ts";
+import { answerOf, reasonOf, reportsIn, textOf, type Answer, type Document } from "../lives/answer.ts";
+import { clusterName } from "../lives/cluster-file.ts";
+import { limitSeconds } from "../lives/commands.ts";
+import type { Credentials, Site } from "../lives/site.ts";
+import { Complaint } from "../lives/verdicts.ts";
+import type { Certificate } from "./certificates.ts";
+import type { Actor } from "./life.ts";
 
 /** No hostname has the name of a person in it, so the log cannot pass one off as the other. */
 const hostnames: Readonly<Record<Actor, string>> = {

@@ -1,12 +1,12 @@
 /** `npm run test:edits -- --lives N --team`: runs the chosen lives of a team, and counts the outcomes. */
 import { labLacks } from "../../../scripts/lab-needs.mjs";
 import { lifeEtcdLacks } from "../../../scripts/test-etcd.mjs";
-import { runGenerator } from "../../lab/generator.js";
-import { optionsOf, usage } from "../lives/options.js";
-import type { Site } from "../lives/site.js";
-import { lifeNamed } from "./generate.js";
-import { describeLife, type TeamLife } from "./life.js";
-import { runLife, siteOf } from "./run-life.js";
+import { runGenerator } from "../../lab/generator.ts";
+import { optionsOf, usage } from "../lives/options.ts";
+import type { Site } from "../lives/site.ts";
+import { lifeNamed } from "./generate.ts";
+import { describeLife, type TeamLife } from "./life.ts";
+import { runLife, siteOf } from "./run-life.ts";
 
 await runGenerator<TeamLife, Site>({
   usage,

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
-import type { Answer, Report } from "../lives/answer.js";
-import { flawsOf, reasonFor, type Circumstances } from "./refusals.js";
+import type { Answer, Report } from "../lives/answer.ts";
+import { flawsOf, reasonFor, type Circumstances } from "./refusals.ts";
 
 const calm: Circumstances = {
   ...{ isRevoked: false, meetsOtherRun: false, hasOldCa: false },

@@ -1,5 +1,5 @@
 /** Decides whether a command that has not succeeded had a reason, and has named it. Pure. */
-import { reportsIn, textOf, type Answer, type Report } from "../lives/answer.js";
+import { reportsIn, textOf, type Answer, type Report } from "../lives/answer.ts";
 
 /** What was true of the machine and the cluster while the command ran. */
 export interface Circumstances {

@@ -1,22 +1,22 @@
 /** One life of a team on its site, from the first start to the last operation or the first unfounded refusal. */
 import { join } from "node:path";
 import { text } from "node:stream/consumers";
-import type { Verdict } from "../../lab/generator.js";
-import type { Transcript } from "../../repairs/transcript.js";
-import { application } from "../lives/clients.js";
-import { edited } from "../lives/cluster-file.js";
-import { seats } from "../lives/life.js";
-import { keepEvidence } from "../lives/run-life.js";
-import { Site } from "../lives/site.js";
-import { Complaint } from "../lives/verdicts.js";
-import { Writer } from "../lives/writer.js";
-import { auditLog } from "./audit.js";
-import { backupJob, issueJob, planJob, upJob } from "./jobs.js";
-import { actsOf, describeLife, describeTurn, type TeamLife } from "./life.js";
-import { reader } from "./logins.js";
-import { Team } from "./team.js";
-import { Performance } from "./turn.js";
-import { Work } from "./work.js";
+import type { Verdict } from "../../lab/generator.ts";
+import type { Transcript } from "../../repairs/transcript.ts";
+import { application } from "../lives/clients.ts";
+import { edited } from "../lives/cluster-file.ts";
+import { seats } from "../lives/life.ts";
+import { keepEvidence } from "../lives/run-life.ts";
+import { Site } from "../lives/site.ts";
+import { Complaint } from "../lives/verdicts.ts";
+import { Writer } from "../lives/writer.ts";
+import { auditLog } from "./audit.ts";
+import { backupJob, issueJob, planJob, upJob } from "./jobs.ts";
+import { actsOf, describeLife, describeTurn, type TeamLife } from "./life.ts";
+import { reader } from "./logins.ts";
+import { Team } from "./team.ts";
+import { Performance } from "./turn.ts";
+import { Work } from "./work.ts";
 
 export function siteOf(life: TeamLife, build: string): Promise<Site> {
   const spares = life.turns.flatMap(actsOf).filter(({ operation }) => operation.kind === "replace").length;

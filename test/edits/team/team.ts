@@ -1,15 +1,15 @@
 /** The machines of a life, and what the judge knows about them. */
-import type { Transcript } from "../../repairs/transcript.js";
-import { Clients } from "../lives/clients.js";
-import { Judge } from "../lives/judge.js";
-import { Ledger } from "../lives/ledger.js";
-import type { Site } from "../lives/site.js";
-import { Certificates } from "./certificates.js";
-import { Faults } from "./faults.js";
-import { actors, type Actor, type TeamLife } from "./life.js";
-import type { AccessEvent } from "./listing.js";
-import { Logins } from "./logins.js";
-import { Machine } from "./machine.js";
+import type { Transcript } from "../../repairs/transcript.ts";
+import { Clients } from "../lives/clients.ts";
+import { Judge } from "../lives/judge.ts";
+import { Ledger } from "../lives/ledger.ts";
+import type { Site } from "../lives/site.ts";
+import { Certificates } from "./certificates.ts";
+import { Faults } from "./faults.ts";
+import { actors, type Actor, type TeamLife } from "./life.ts";
+import type { AccessEvent } from "./listing.ts";
+import { Logins } from "./logins.ts";
+import { Machine } from "./machine.ts";
 
 interface CaChange {
   readonly by: Machine;

@@ -1,14 +1,14 @@
 /** One turn of a life: its edits, its fault, its commands, and what must be true at its end. */
 import { stringify } from "yaml";
-import { edited, toggled } from "../lives/cluster-file.js";
-import { electionSeconds } from "../lives/commands.js";
-import { complain } from "../lives/verdicts.js";
-import { backupJob, issueJob, renewJob, restoreJob, revokeJob, rotationJob, upJob, type Job } from "./jobs.js";
-import { actsOf, type Operation, type Turn } from "./life.js";
-import type { Machine } from "./machine.js";
-import { flawsOf, reasonFor, wordsOf } from "./refusals.js";
-import type { Team } from "./team.js";
-import type { Assignment, Work } from "./work.js";
+import { edited, toggled } from "../lives/cluster-file.ts";
+import { electionSeconds } from "../lives/commands.ts";
+import { complain } from "../lives/verdicts.ts";
+import { backupJob, issueJob, renewJob, restoreJob, revokeJob, rotationJob, upJob, type Job } from "./jobs.ts";
+import { actsOf, type Operation, type Turn } from "./life.ts";
+import type { Machine } from "./machine.ts";
+import { flawsOf, reasonFor, wordsOf } from "./refusals.ts";
+import type { Team } from "./team.ts";
+import type { Assignment, Work } from "./work.ts";
 
 export class Performance {
   #guests = 0;

@@ -1,15 +1,15 @@
 /** Runs a job on a machine, judges each refusal, and does what the refusal asks for until the job is done. */
-import { adviceIn } from "../lives/advice.js";
-import { hasRun, textOf, type Answer, type Document } from "../lives/answer.js";
-import { application } from "../lives/clients.js";
-import { clusterName } from "../lives/cluster-file.js";
-import { electionSeconds, restoredSpan, verbOf } from "../lives/commands.js";
-import { Complaint } from "../lives/verdicts.js";
-import { auditCertificates } from "./audit.js";
-import { exportJob, issueJob, upJob, type Job } from "./jobs.js";
-import { shown, type Machine } from "./machine.js";
-import { allReports, flawsOf, mentions, reasonFor, wordsOf, type Circumstances, type Reason } from "./refusals.js";
-import type { Team } from "./team.js";
+import { adviceIn } from "../lives/advice.ts";
+import { hasRun, textOf, type Answer, type Document } from "../lives/answer.ts";
+import { application } from "../lives/clients.ts";
+import { clusterName } from "../lives/cluster-file.ts";
+import { electionSeconds, restoredSpan, verbOf } from "../lives/commands.ts";
+import { Complaint } from "../lives/verdicts.ts";
+import { auditCertificates } from "./audit.ts";
+import { exportJob, issueJob, upJob, type Job } from "./jobs.ts";
+import { shown, type Machine } from "./machine.ts";
+import { allReports, flawsOf, mentions, reasonFor, wordsOf, type Circumstances, type Reason } from "./refusals.ts";
+import type { Team } from "./team.ts";
 
 export interface Assignment {
   readonly machine: Machine;

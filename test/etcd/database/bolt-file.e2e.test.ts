@@ -2,15 +2,15 @@ import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import type { Cluster, Member } from "../../../src/adapters/etcd/cluster.js";
-import { withBoltFile } from "../../../src/adapters/etcd/database/bolt-file.js";
-import { hashKvOf } from "../../../src/adapters/etcd/database/hash-kv.js";
-import { liveKeys } from "./live-keys.js";
-import { leasesIn } from "../../../src/adapters/etcd/database/leases.js";
-import { storeState } from "../../../src/adapters/etcd/database/mvcc.js";
-import { openCluster } from "../../../src/adapters/etcd/grpc-cluster.js";
-import { testedVersions } from "../../support/etcd-binaries.js";
-import { realEtcd, type RealEtcd } from "../../support/real-etcd.js";
+import type { Cluster, Member } from "../../../src/adapters/etcd/cluster.ts";
+import { withBoltFile } from "../../../src/adapters/etcd/database/bolt-file.ts";
+import { hashKvOf } from "../../../src/adapters/etcd/database/hash-kv.ts";
+import { liveKeys } from "./live-keys.ts";
+import { leasesIn } from "../../../src/adapters/etcd/database/leases.ts";
+import { storeState } from "../../../src/adapters/etcd/database/mvcc.ts";
+import { openCluster } from "../../../src/adapters/etcd/grpc-cluster.ts";
+import { testedVersions } from "../../support/etcd-binaries.ts";
+import { realEtcd, type RealEtcd } from "../../support/real-etcd.ts";
 
 describe.each(testedVersions)("a database file of etcd %s", (version) => {
   let etcd: RealEtcd;

@@ -1,6 +1,6 @@
-import type { BoltFile } from "../../../src/adapters/etcd/database/bolt-file.js";
-import { nameOf } from "../../../src/adapters/etcd/database/key-index.js";
-import { changesIn } from "../../../src/adapters/etcd/database/mvcc.js";
+import type { BoltFile } from "../../../src/adapters/etcd/database/bolt-file.ts";
+import { nameOf } from "../../../src/adapters/etcd/database/key-index.ts";
+import { changesIn } from "../../../src/adapters/etcd/database/mvcc.ts";
 
 /** The names of the keys that exist at a revision, by default the newest. */
 export function liveKeys(file: BoltFile, at?: bigint): Set<string> {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { bucketOf, storedMembersIn } from "../../../src/adapters/etcd/database/stored-members.js";
-import { pagesOf } from "../../../src/adapters/etcd/database/pages.js";
-import { databaseFile, type Entries } from "./database-file.js";
+import { bucketOf, storedMembersIn } from "../../../src/adapters/etcd/database/stored-members.ts";
+import { pagesOf } from "../../../src/adapters/etcd/database/pages.ts";
+import { databaseFile, type Entries } from "./database-file.ts";
 
 const id = (n: number): string => (0x1000 + n).toString(16);
 const memberOf = (n: number): string => JSON.stringify({ id: n, peerURLs: [`http://10.0.0.${n}:2380`], name: `m${n}` });

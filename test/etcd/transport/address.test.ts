@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { parseAddress } from "../../../src/adapters/etcd/transport/address.js";
+import { parseAddress } from "../../../src/adapters/etcd/transport/address.ts";
 
 it.each([
   ["https://10.64.3.7:2379", { secure: true, host: "10.64.3.7", port: 2379 }],

@@ -1,10 +1,10 @@
 import { randomBytes } from "node:crypto";
 import type { ServerHttp2Stream } from "node:http2";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
-import { byteStream } from "../../../src/adapters/etcd/transport/byte-stream.js";
-import { Connection } from "../../../src/adapters/etcd/transport/connection.js";
-import { answer, fakeGrpcServer, framed, type FakeGrpcServer } from "../../support/fake-grpc-server.js";
-import { textMethod } from "./text-method.js";
+import { byteStream } from "../../../src/adapters/etcd/transport/byte-stream.ts";
+import { Connection } from "../../../src/adapters/etcd/transport/connection.ts";
+import { answer, fakeGrpcServer, framed, type FakeGrpcServer } from "../../support/fake-grpc-server.ts";
+import { textMethod } from "./text-method.ts";
 
 let server: FakeGrpcServer;
 let connection: Connection;

@@ -1,15 +1,15 @@
 import { createServer, type Socket } from "node:net";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import type { CallOptions } from "../../../src/adapters/etcd/transport/call.js";
-import { Connection } from "../../../src/adapters/etcd/transport/connection.js";
-import { serverStream } from "../../../src/adapters/etcd/transport/request.js";
-import { unary } from "../../../src/adapters/etcd/transport/request.js";
-import type { Timeouts } from "../../../src/adapters/etcd/transport/session.js";
-import { answer, fakeGrpcServer, framed, type FakeGrpcServer } from "../../support/fake-grpc-server.js";
-import { freePorts } from "../../support/free-ports.js";
-import { tcpProxy, type TcpProxy } from "../../support/tcp-proxy.js";
-import { until } from "../../support/until.js";
-import { textMethod } from "./text-method.js";
+import type { CallOptions } from "../../../src/adapters/etcd/transport/call.ts";
+import { Connection } from "../../../src/adapters/etcd/transport/connection.ts";
+import { serverStream } from "../../../src/adapters/etcd/transport/request.ts";
+import { unary } from "../../../src/adapters/etcd/transport/request.ts";
+import type { Timeouts } from "../../../src/adapters/etcd/transport/session.ts";
+import { answer, fakeGrpcServer, framed, type FakeGrpcServer } from "../../support/fake-grpc-server.ts";
+import { freePorts } from "../../support/free-ports.ts";
+import { tcpProxy, type TcpProxy } from "../../support/tcp-proxy.ts";
+import { until } from "../../support/until.ts";
+import { textMethod } from "./text-method.ts";
 
 let server: FakeGrpcServer;
 let proxy: TcpProxy;

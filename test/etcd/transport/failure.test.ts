@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
-import { EtcdError } from "../../../src/adapters/etcd/cluster.js";
-import { connectFailure, lostConnection } from "../../../src/adapters/etcd/transport/failure.js";
+import { EtcdError } from "../../../src/adapters/etcd/cluster.ts";
+import { connectFailure, lostConnection } from "../../../src/adapters/etcd/transport/failure.ts";
 
 it.each([
   ["ECONNREFUSED", "refused"],

@@ -1,6 +1,6 @@
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { frame, Unframer } from "../../../src/adapters/etcd/transport/request.js";
+import { frame, Unframer } from "../../../src/adapters/etcd/transport/request.ts";
 
 describe("gRPC frames", () => {
   it("consist of a zero byte, the length and the message", () => {

@@ -1,9 +1,9 @@
 import type { ServerHttp2Stream } from "node:http2";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { Connection } from "../../../src/adapters/etcd/transport/connection.js";
-import { serverStream } from "../../../src/adapters/etcd/transport/request.js";
-import { answer, fakeGrpcServer, framed, type FakeGrpcServer } from "../../support/fake-grpc-server.js";
-import { textMethod } from "./text-method.js";
+import { Connection } from "../../../src/adapters/etcd/transport/connection.ts";
+import { serverStream } from "../../../src/adapters/etcd/transport/request.ts";
+import { answer, fakeGrpcServer, framed, type FakeGrpcServer } from "../../support/fake-grpc-server.ts";
+import { textMethod } from "./text-method.ts";
 
 let server: FakeGrpcServer;
 let connection: Connection;

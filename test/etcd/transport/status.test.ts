@@ -6,7 +6,7 @@ import {
   statusOfHttp,
   statusOfReset,
   timeoutHeader,
-} from "../../../src/adapters/etcd/transport/status.js";
+} from "../../../src/adapters/etcd/transport/status.ts";
 
 describe("statusIn", () => {
   it("reads code and message", () => {

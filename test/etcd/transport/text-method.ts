@@ -1,4 +1,4 @@
-import type { Method } from "../../../src/adapters/etcd/transport/method.js";
+import type { Method } from "../../../src/adapters/etcd/transport/method.ts";
 
 const text = {
   encode: (message: string) => ({ finish: () => Buffer.from(message) }),

@@ -3,12 +3,12 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { createServer } from "node:tls";
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
-import { Connection } from "../../../src/adapters/etcd/transport/connection.js";
-import type { TlsMaterial } from "../../../src/adapters/etcd/transport/dial.js";
-import { unary } from "../../../src/adapters/etcd/transport/request.js";
-import { answer, fakeGrpcServer, type FakeGrpcServer } from "../../support/fake-grpc-server.js";
-import { testAuthority, type PemPair, type TestAuthority } from "../../support/test-certificates.js";
-import { textMethod } from "./text-method.js";
+import { Connection } from "../../../src/adapters/etcd/transport/connection.ts";
+import type { TlsMaterial } from "../../../src/adapters/etcd/transport/dial.ts";
+import { unary } from "../../../src/adapters/etcd/transport/request.ts";
+import { answer, fakeGrpcServer, type FakeGrpcServer } from "../../support/fake-grpc-server.ts";
+import { testAuthority, type PemPair, type TestAuthority } from "../../support/test-certificates.ts";
+import { textMethod } from "./text-method.ts";
 
 let folder: string;
 let authority: TestAuthority;

@@ -1,10 +1,10 @@
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { EtcdError } from "../../../src/adapters/etcd/cluster.js";
-import { Connection } from "../../../src/adapters/etcd/transport/connection.js";
-import { unary } from "../../../src/adapters/etcd/transport/request.js";
-import type { CallOptions } from "../../../src/adapters/etcd/transport/call.js";
-import { answer, fakeGrpcServer, framed, type FakeGrpcServer } from "../../support/fake-grpc-server.js";
-import { textMethod } from "./text-method.js";
+import { EtcdError } from "../../../src/adapters/etcd/cluster.ts";
+import { Connection } from "../../../src/adapters/etcd/transport/connection.ts";
+import { unary } from "../../../src/adapters/etcd/transport/request.ts";
+import type { CallOptions } from "../../../src/adapters/etcd/transport/call.ts";
+import { answer, fakeGrpcServer, framed, type FakeGrpcServer } from "../../support/fake-grpc-server.ts";
+import { textMethod } from "./text-method.ts";
 
 let server: FakeGrpcServer;
 let connection: Connection;

@@ -1,15 +1,15 @@
 /** A fake world whose cluster file lists clients. */
 import { expect } from "vitest";
-import type { Host } from "../../../src/adapters/host/host.js";
-import { parseSpec } from "../../../src/cluster-file/load.js";
-import type { Spec } from "../../../src/cluster-file/spec.js";
-import { attempt, type AttemptOptions } from "../attempt.js";
-import { issuerIn, keyCanary } from "../fake-authority.js";
-import type { FakeSession, FakeWorld } from "../fake-world.js";
-import { CountingWorld } from "../restoring.js";
-import { FakeClient } from "./fake-client.js";
-import { Secret } from "../../../src/adapters/pki/secret.js";
-import type { KeyClient } from "../../../src/adapters/etcd/keys/api.js";
+import type { Host } from "../../../src/adapters/host/host.ts";
+import { parseSpec } from "../../../src/cluster-file/load.ts";
+import type { Spec } from "../../../src/cluster-file/spec.ts";
+import { attempt, type AttemptOptions } from "../attempt.ts";
+import { issuerIn, keyCanary } from "../fake-authority.ts";
+import type { FakeSession, FakeWorld } from "../fake-world.ts";
+import { CountingWorld } from "../restoring.ts";
+import { FakeClient } from "./fake-client.ts";
+import { Secret } from "../../../src/adapters/pki/secret.ts";
+import type { KeyClient } from "../../../src/adapters/etcd/keys/api.ts";
 
 export const everyKind = "{ kubeadm: { hosts: [cp1, cp2] }, kube-apiserver: { hosts: cp3 }, flannel: { hosts: n1 } }";
 

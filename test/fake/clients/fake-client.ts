@@ -1,10 +1,10 @@
 /** The host of a listed client in memory. Whether the client works is decided by the fake members alone. */
 import { parse } from "yaml";
-import type { ClientProcess, HostAction, UnitRequirement } from "../../../src/adapters/host/host.js";
-import { QuorateError } from "../../../src/base/errors/errors.js";
-import type { ListedClient } from "../../../src/cluster-file/clients/listed-client.js";
-import { issuerIn } from "../fake-authority.js";
-import type { FakeWorld } from "../fake-world.js";
+import type { ClientProcess, HostAction, UnitRequirement } from "../../../src/adapters/host/host.ts";
+import { QuorateError } from "../../../src/base/errors/errors.ts";
+import type { ListedClient } from "../../../src/cluster-file/clients/listed-client.ts";
+import { issuerIn } from "../fake-authority.ts";
+import type { FakeWorld } from "../fake-world.ts";
 
 export const manifestPath = "/etc/kubernetes/manifests/kube-apiserver.yaml";
 

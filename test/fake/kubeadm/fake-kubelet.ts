@@ -1,12 +1,12 @@
 /** kubelet, and what quorate's scripts do with its manifests. It runs every pod whose manifest is in its folder. */
 import { posix } from "node:path";
-import { markerPath, type Reachable, type ServiceFact } from "../../../src/adapters/host/host.js";
-import type { ApiServerFact, ManifestPlace, NodeFact } from "../../../src/adapters/host/node.js";
-import { placeOf, readIdentity, replicaKey } from "../fake-identity.js";
-import type { FakeMachine } from "../fake-machine.js";
-import { launch, LaunchFailure, type FakeProcess, type Join } from "../fake-process.js";
-import type { FakeUnit } from "../fake-supervisor.js";
-import { controlPlanePrograms, manifestFolder, stoppedFolder } from "./manifests.js";
+import { markerPath, type Reachable, type ServiceFact } from "../../../src/adapters/host/host.ts";
+import type { ApiServerFact, ManifestPlace, NodeFact } from "../../../src/adapters/host/node.ts";
+import { placeOf, readIdentity, replicaKey } from "../fake-identity.ts";
+import type { FakeMachine } from "../fake-machine.ts";
+import { launch, LaunchFailure, type FakeProcess, type Join } from "../fake-process.ts";
+import type { FakeUnit } from "../fake-supervisor.ts";
+import { controlPlanePrograms, manifestFolder, stoppedFolder } from "./manifests.ts";
 
 /** Milliseconds until a container that has ended is started again, and until an API server is ready. */
 const backOffMs = 10_000;

@@ -1,17 +1,17 @@
 /** Control-plane nodes as `kubeadm init` and `kubeadm join` leave them, and what their administrators do to them. */
-import { clusterIdOf, memberIdOf } from "../../../src/adapters/etcd/identity.js";
-import { QuorateError } from "../../../src/base/errors/errors.js";
-import { readSpec } from "../../../src/cluster-file/load.js";
-import type { Spec } from "../../../src/cluster-file/spec.js";
-import type { Report } from "../../../src/engine/apply/apply.js";
-import { adoptMembers } from "../../../src/jobs/adopt/adopt-members.js";
-import { writeIdentity, placeOf } from "../fake-identity.js";
-import type { FakeSession } from "../fake-world.js";
-import { CountingWorld } from "../restoring.js";
-import { emptyDatabase, salvage } from "./etcd-files.js";
-import type { FakeKubelet } from "./fake-kubelet.js";
-import { controlPlaneManifest, controlPlanePrograms, etcdFlags, etcdManifest } from "./manifests.js";
-import { manifestFolder, pkiFolder } from "./manifests.js";
+import { clusterIdOf, memberIdOf } from "../../../src/adapters/etcd/identity.ts";
+import { QuorateError } from "../../../src/base/errors/errors.ts";
+import { readSpec } from "../../../src/cluster-file/load.ts";
+import type { Spec } from "../../../src/cluster-file/spec.ts";
+import type { Report } from "../../../src/engine/apply/apply.ts";
+import { adoptMembers } from "../../../src/jobs/adopt/adopt-members.ts";
+import { writeIdentity, placeOf } from "../fake-identity.ts";
+import type { FakeSession } from "../fake-world.ts";
+import { CountingWorld } from "../restoring.ts";
+import { emptyDatabase, salvage } from "./etcd-files.ts";
+import type { FakeKubelet } from "./fake-kubelet.ts";
+import { controlPlaneManifest, controlPlanePrograms, etcdFlags, etcdManifest } from "./manifests.ts";
+import { manifestFolder, pkiFolder } from "./manifests.ts";
 
 const asRoot = { mode: "0600", owner: "root", group: "root" };
 /** Milliseconds between two commands of an administrator. */

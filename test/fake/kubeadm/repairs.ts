@@ -1,10 +1,10 @@
 /** The verbs that repair members, in a world of nodes. */
-import { surveyDatabase } from "../../../src/jobs/run/survey/survey-database.js";
-import { planRecovery } from "../../../src/jobs/recover/plan-recovery.js";
-import type { Diagnosis } from "../../../src/engine/recovery/diagnosis.js";
-import type { RecoveryOptions } from "../../../src/engine/recovery/situation.js";
-import { attempt, type Attempt, type AttemptOptions } from "../attempt.js";
-import type { KubeadmWorld } from "./kubeadm-world.js";
+import { surveyDatabase } from "../../../src/jobs/run/survey/survey-database.ts";
+import { planRecovery } from "../../../src/jobs/recover/plan-recovery.ts";
+import type { Diagnosis } from "../../../src/engine/recovery/diagnosis.ts";
+import type { RecoveryOptions } from "../../../src/engine/recovery/situation.ts";
+import { attempt, type Attempt, type AttemptOptions } from "../attempt.ts";
+import type { KubeadmWorld } from "./kubeadm-world.ts";
 
 export const rebuild = (world: KubeadmWorld, member: string, options: AttemptOptions = {}): Promise<Attempt> =>
   attempt(world, {

@@ -2,15 +2,15 @@
 import { existsSync } from "node:fs";
 import { mkdir, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { etcdFolder } from "../../support/etcd-binaries.js";
-import { untilServing } from "../../truth/catalogue/etcdctl.js";
-import type { OwnedPlace } from "../../truth/catalogue/place.js";
-import { memberCertificate, tutorialCertificates, type TutorialFiles } from "../by-hand.js";
-import { must, type Ended } from "../execute.js";
-import type { LabHost } from "../host.js";
-import { createLab, type Lab } from "../lab.js";
-import { slowlyUntil } from "../place.js";
-import type { SetUp } from "./set-up.js";
+import { etcdFolder } from "../../support/etcd-binaries.ts";
+import { untilServing } from "../../truth/catalogue/etcdctl.ts";
+import type { OwnedPlace } from "../../truth/catalogue/place.ts";
+import { memberCertificate, tutorialCertificates, type TutorialFiles } from "../by-hand.ts";
+import { must, type Ended } from "../execute.ts";
+import type { LabHost } from "../host.ts";
+import { createLab, type Lab } from "../lab.ts";
+import { slowlyUntil } from "../place.ts";
+import type { SetUp } from "./set-up.ts";
 
 /** The PATH of the operator's commands. */
 export const operatorPath = "/usr/bin:/bin";

@@ -1,13 +1,13 @@
 /** Set-ups with one container on each host, in the host's network. A host has etcd's image, and no other. */
 import { copyFile } from "node:fs/promises";
 import { join } from "node:path";
-import { etcdFolder } from "../../support/etcd-binaries.js";
-import { putFiles } from "../by-layout.js";
-import type { LabHost } from "../host.js";
-import { etcdImage, imageLoader, type Image } from "../images.js";
-import type { Lab } from "../lab.js";
-import { kubesprayHosts, numbered, textsOf } from "./on-hosts.js";
-import { addFlag, addVariable, quotaBytes, unit, type SetUp, type Supervisor } from "./set-up.js";
+import { etcdFolder } from "../../support/etcd-binaries.ts";
+import { putFiles } from "../by-layout.ts";
+import type { LabHost } from "../host.ts";
+import { etcdImage, imageLoader, type Image } from "../images.ts";
+import type { Lab } from "../lab.ts";
+import { kubesprayHosts, numbered, textsOf } from "./on-hosts.ts";
+import { addFlag, addVariable, quotaBytes, unit, type SetUp, type Supervisor } from "./set-up.ts";
 
 /** With all three programs, as etcd's own image. */
 const releaseImage = (version: string): Image => ({

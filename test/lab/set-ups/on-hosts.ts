@@ -1,14 +1,14 @@
 /** Set-ups whose unit runs etcd's program on the host. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import type { ForeignHost } from "../../adopt/foreign-world.js";
-import * as layouts from "../../adopt/layouts.js";
-import { etcdFolder } from "../../support/etcd-binaries.js";
-import { buildByTutorial, type TutorialFiles } from "../by-hand.js";
-import { buildByLayout } from "../by-layout.js";
-import { must } from "../execute.js";
-import { tutorialHosts } from "../lab.js";
-import { addFlag, addVariable, quotaBytes, unit, type SetUp } from "./set-up.js";
+import type { ForeignHost } from "../../adopt/foreign-world.ts";
+import * as layouts from "../../adopt/layouts.ts";
+import { etcdFolder } from "../../support/etcd-binaries.ts";
+import { buildByTutorial, type TutorialFiles } from "../by-hand.ts";
+import { buildByLayout } from "../by-layout.ts";
+import { must } from "../execute.ts";
+import { tutorialHosts } from "../lab.ts";
+import { addFlag, addVariable, quotaBytes, unit, type SetUp } from "./set-up.ts";
 
 export const numbered: readonly string[] = ["etcd1", "etcd2", "etcd3"];
 

@@ -1,7 +1,7 @@
 /** A way in which other people run three members on three hosts. */
-import type { TutorialFiles } from "../by-hand.js";
-import type { LabHost } from "../host.js";
-import type { Lab } from "../lab.js";
+import type { TutorialFiles } from "../by-hand.ts";
+import type { LabHost } from "../host.ts";
+import type { Lab } from "../lab.ts";
 
 /** Scripts for a member's host, by which its owner handles it. */
 export interface Supervisor {

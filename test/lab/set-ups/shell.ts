@@ -1,13 +1,13 @@
 /** Where somebody types quorate's commands for a set-up, without a cluster file or a source of etcd. */
 import { join } from "node:path";
-import { plainOutput } from "../../support/plain-output.js";
-import type { Ended } from "../execute.js";
-import { project } from "../folders.js";
-import type { LabHost } from "../host.js";
-import { installQuorate } from "../operator-machine.js";
-import { said } from "../operator.js";
-import { quoted } from "../place.js";
-import { operatorPath, type SetUpCluster } from "./cluster.js";
+import { plainOutput } from "../../support/plain-output.ts";
+import type { Ended } from "../execute.ts";
+import { project } from "../folders.ts";
+import type { LabHost } from "../host.ts";
+import { installQuorate } from "../operator-machine.ts";
+import { said } from "../operator.ts";
+import { quoted } from "../place.ts";
+import { operatorPath, type SetUpCluster } from "./cluster.ts";
 
 const timeout = 300_000;
 /** On a host, it has the ID of the last quorate that was started there. */

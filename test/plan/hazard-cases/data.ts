@@ -1,4 +1,4 @@
-import type { Situation } from "../observed.js";
+import type { Situation } from "../observed.ts";
 
 const noList = { listed: "unknown", listedPeerUrl: "" } as const;
 const lost = { ...noList, data: "absent" } as const;

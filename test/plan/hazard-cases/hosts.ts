@@ -1,6 +1,6 @@
-import { QuorateError } from "../../../src/base/errors/errors.js";
-import { sampleSpec } from "../../fake/sample-spec.js";
-import { fullDisk, noExec, type Situation } from "../observed.js";
+import { QuorateError } from "../../../src/base/errors/errors.ts";
+import { sampleSpec } from "../../fake/sample-spec.ts";
+import { fullDisk, noExec, type Situation } from "../observed.ts";
 
 const noList = { listed: "unknown", listedPeerUrl: "" } as const;
 const noHost = (details: object = {}): Situation["hosts"] => ({

@@ -1,4 +1,4 @@
-import type { Situation } from "../observed.js";
+import type { Situation } from "../observed.ts";
 
 const noList = { listed: "unknown", listedPeerUrl: "" } as const;
 const away = { reachable: "no", process: "unknown", data: "unknown", unit: "unknown" } as const;

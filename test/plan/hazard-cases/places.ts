@@ -1,9 +1,9 @@
-import type { ServiceFact } from "../../../src/adapters/host/host.js";
-import { QuorateError } from "../../../src/base/errors/errors.js";
-import { trustPaths } from "../../../src/engine/observe/question.js";
-import { sampleSpec } from "../../fake/sample-spec.js";
-import type { Situation } from "../observed.js";
-import { otherwise } from "../world-of.js";
+import type { ServiceFact } from "../../../src/adapters/host/host.ts";
+import { QuorateError } from "../../../src/base/errors/errors.ts";
+import { trustPaths } from "../../../src/engine/observe/question.ts";
+import { sampleSpec } from "../../fake/sample-spec.ts";
+import type { Situation } from "../observed.ts";
+import { otherwise } from "../world-of.ts";
 
 const down = "stopped; stopped; stopped";
 const noList = { listed: "unknown", listedPeerUrl: "" } as const;

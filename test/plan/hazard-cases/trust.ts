@@ -1,8 +1,8 @@
-import type { TlsSpec } from "../../../src/cluster-file/spec.js";
-import type { CertificateCheck } from "../../../src/adapters/pki/authority.js";
-import type { AuthObservation } from "../../../src/engine/observe/auth.js";
-import { sampleSpec } from "../../fake/sample-spec.js";
-import type { Situation } from "../observed.js";
+import type { TlsSpec } from "../../../src/cluster-file/spec.ts";
+import type { CertificateCheck } from "../../../src/adapters/pki/authority.ts";
+import type { AuthObservation } from "../../../src/engine/observe/auth.ts";
+import { sampleSpec } from "../../fake/sample-spec.ts";
+import type { Situation } from "../observed.ts";
 
 const check = (part: Partial<CertificateCheck>): Situation["observation"] => ({
   trust: { b: { ...{ state: "ok", reasons: ["its CA is not ours"], foreignCa: false }, ...part } as CertificateCheck },

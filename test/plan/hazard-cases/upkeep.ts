@@ -1,7 +1,7 @@
-import { noUpkeep, type Upkeep } from "../../../src/engine/plan/upkeep.js";
-import type { Goal } from "../../../src/engine/plan/plan.js";
-import { fullDisk, type Situation } from "../observed.js";
-import { otherwise } from "../world-of.js";
+import { noUpkeep, type Upkeep } from "../../../src/engine/plan/upkeep.ts";
+import type { Goal } from "../../../src/engine/plan/plan.ts";
+import { fullDisk, type Situation } from "../observed.ts";
+import { otherwise } from "../world-of.ts";
 
 const asked = (goal: Goal, upkeep: Partial<Upkeep> = {}, more: Situation = {}): Situation => ({
   ...more,

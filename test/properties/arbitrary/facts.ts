@@ -1,11 +1,11 @@
-import { unknownHost } from "../../../src/engine/observe/host-facts.js";
+import { unknownHost } from "../../../src/engine/observe/host-facts.ts";
 import * as fc from "fast-check";
-import { plannedClusterId } from "../../../src/engine/observe/facts-of.js";
-import { silent, type Facts, type MemberFacts, type TriState } from "../../../src/engine/observe/facts.js";
-import { desiredOf } from "../../../src/engine/plan/desired.js";
-import { digestOf } from "../../../src/base/files/digest.js";
-import type { MemberSpec, Spec } from "../../../src/cluster-file/spec.js";
-import { versions } from "./spec.js";
+import { plannedClusterId } from "../../../src/engine/observe/facts-of.ts";
+import { silent, type Facts, type MemberFacts, type TriState } from "../../../src/engine/observe/facts.ts";
+import { desiredOf } from "../../../src/engine/plan/desired.ts";
+import { digestOf } from "../../../src/base/files/digest.ts";
+import type { MemberSpec, Spec } from "../../../src/cluster-file/spec.ts";
+import { versions } from "./spec.ts";
 
 const tri = fc.constantFrom<TriState>("yes", "no", "unknown");
 

@@ -1,6 +1,6 @@
 import * as fc from "fast-check";
-import type { Spec } from "../../../src/cluster-file/spec.js";
-import { sampleSpec, type SampleSpecOptions } from "../../fake/sample-spec.js";
+import type { Spec } from "../../../src/cluster-file/spec.ts";
+import { sampleSpec, type SampleSpecOptions } from "../../fake/sample-spec.ts";
 
 /** Versions whose flags differ. */
 export const versions = ["3.4.23", "3.5.2", "3.5.30", "3.6.14"] as const;

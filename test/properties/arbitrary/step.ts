@@ -1,15 +1,15 @@
-import type { NoteRecovery } from "../../../src/engine/steps/note-recovery.js";
+import type { NoteRecovery } from "../../../src/engine/steps/note-recovery.ts";
 import * as fc from "fast-check";
-import { plannedClusterId } from "../../../src/engine/observe/facts-of.js";
-import { currentLink, releasePath, trustPaths, trustRoot } from "../../../src/engine/observe/question.js";
-import { desiredOf, stateOwnerOf } from "../../../src/engine/plan/desired.js";
-import { everyone, type MemberSpec, type Spec } from "../../../src/cluster-file/spec.js";
-import { homeOf } from "../../../src/cluster-file/former-members.js";
-import { restoreRecordPath } from "../../../src/engine/observe/restore-record.js";
-import { restoreFolders } from "../../../src/engine/observe/restore-folders.js";
-import { sampleRestore } from "../../fake/fake-restore.js";
-import { kinds, type Step } from "../../../src/engine/steps/kinds.js";
-import { tlsFilesIn } from "../../../src/cluster-file/clients/every-kind.js";
+import { plannedClusterId } from "../../../src/engine/observe/facts-of.ts";
+import { currentLink, releasePath, trustPaths, trustRoot } from "../../../src/engine/observe/question.ts";
+import { desiredOf, stateOwnerOf } from "../../../src/engine/plan/desired.ts";
+import { everyone, type MemberSpec, type Spec } from "../../../src/cluster-file/spec.ts";
+import { homeOf } from "../../../src/cluster-file/former-members.ts";
+import { restoreRecordPath } from "../../../src/engine/observe/restore-record.ts";
+import { restoreFolders } from "../../../src/engine/observe/restore-folders.ts";
+import { sampleRestore } from "../../fake/fake-restore.ts";
+import { kinds, type Step } from "../../../src/engine/steps/kinds.ts";
+import { tlsFilesIn } from "../../../src/cluster-file/clients/every-kind.ts";
 
 const kindNames = Object.keys(kinds) as Step["kind"][];
 

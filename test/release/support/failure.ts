@@ -1,4 +1,4 @@
-import { QuorateError } from "../../../src/base/errors/errors.js";
+import { QuorateError } from "../../../src/base/errors/errors.ts";
 
 /** Returns the QuorateError that the work throws. Throws an error itself when the work succeeds. */
 export async function failure(work: () => unknown): Promise<QuorateError> {

@@ -5,11 +5,11 @@
 import { mkdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { onTestFinished } from "vitest";
-import { architecture } from "../../../src/adapters/release/arch.js";
-import { freshFolder, putProgram } from "./folders.js";
-import { openSite } from "./site.js";
-import { tar } from "./tarball.js";
-import { tinyBinary } from "./tiny-elf.js";
+import { architecture } from "../../../src/adapters/release/arch.ts";
+import { freshFolder, putProgram } from "./folders.ts";
+import { openSite } from "./site.ts";
+import { tar } from "./tarball.ts";
+import { tinyBinary } from "./tiny-elf.ts";
 
 export interface FakeApt {
   readonly environment: NodeJS.ProcessEnv;

@@ -1,7 +1,7 @@
 /** Fake sources, with given versions or a given error. */
-import { QuorateError, type ErrorCode } from "../../../src/base/errors/errors.js";
-import type { Order, Source } from "../../../src/adapters/release/sources/source.js";
-import { putBinaries } from "./folders.js";
+import { QuorateError, type ErrorCode } from "../../../src/base/errors/errors.ts";
+import type { Order, Source } from "../../../src/adapters/release/sources/source.ts";
+import { putBinaries } from "./folders.ts";
 
 export interface FakeSource extends Source {
   /** Every call, in order. */

@@ -3,9 +3,9 @@ import { chmod, mkdir, mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { onTestFinished } from "vitest";
-import { thisArch } from "../../../src/adapters/release/arch.js";
-import { binariesOf } from "./tarball.js";
-import { tinyBinary } from "./tiny-elf.js";
+import { thisArch } from "../../../src/adapters/release/arch.ts";
+import { binariesOf } from "./tarball.ts";
+import { tinyBinary } from "./tiny-elf.ts";
 
 export async function freshFolder(): Promise<string> {
   const folder = await mkdtemp(join(tmpdir(), "quorate-release-"));

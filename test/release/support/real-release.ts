@@ -1,10 +1,10 @@
 import { execFileSync } from "node:child_process";
 import { join } from "node:path";
-import { thisArch } from "../../../src/adapters/release/arch.js";
-import { openRelease } from "../../../src/adapters/release/open-release.js";
-import type { Release, ReleaseFolder } from "../../../src/adapters/release/release.js";
-import type { ReleaseSpec } from "../../../src/cluster-file/release-spec.js";
-import { freshFolder } from "./folders.js";
+import { thisArch } from "../../../src/adapters/release/arch.ts";
+import { openRelease } from "../../../src/adapters/release/open-release.ts";
+import type { Release, ReleaseFolder } from "../../../src/adapters/release/release.ts";
+import type { ReleaseSpec } from "../../../src/cluster-file/release-spec.ts";
+import { freshFolder } from "./folders.ts";
 
 export const arch = thisArch();
 

@@ -1,7 +1,7 @@
 /** Creates release archives, valid and malicious ones. */
 import { gzipSync } from "node:zlib";
 import { Header } from "tar";
-import { tinyBinary } from "./tiny-elf.js";
+import { tinyBinary } from "./tiny-elf.ts";
 
 export interface Entry {
   readonly path: string;

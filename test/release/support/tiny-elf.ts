@@ -2,7 +2,7 @@
  * Tiny programs in place of etcd: Linux executables of about 200 bytes that print a text and exit. Their ELF header is
  * valid, so that architecture checks work, and they run on machines of their architecture.
  */
-import { architecture } from "../../../src/adapters/release/arch.js";
+import { architecture } from "../../../src/adapters/release/arch.ts";
 
 const loadAddress = 0x400000;
 const headers = 64 + 56;

@@ -4,7 +4,7 @@
  */
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { runTool } from "../../../src/adapters/release/tool.js";
+import { runTool } from "../../../src/adapters/release/tool.ts";
 
 const [folder, how] = process.argv.slice(2);
 if (folder === undefined) throw new Error("usage: tool-process.ts FOLDER with-handler|without-handler");

@@ -3,13 +3,13 @@ import { execFile } from "node:child_process";
 import { renameSync, rmSync } from "node:fs";
 import { promisify } from "node:util";
 import { expect, it, onTestFinished } from "vitest";
-import { openLedger } from "../../../src/adapters/records/folder-ledger.js";
-import type { NotesByMember } from "../../../src/cluster-file/start-script.js";
-import { Desk, endpointOf } from "../../backup/desk.js";
-import { testFolder } from "../../backup/stores.js";
-import { realEtcd, type RealEtcd } from "../../support/real-etcd.js";
-import { quickMain } from "../bundle-release.js";
-import { importBuilt, type Release } from "../releases.js";
+import { openLedger } from "../../../src/adapters/records/folder-ledger.ts";
+import type { NotesByMember } from "../../../src/cluster-file/start-script.ts";
+import { Desk, endpointOf } from "../../backup/desk.ts";
+import { testFolder } from "../../backup/stores.ts";
+import { realEtcd, type RealEtcd } from "../../support/real-etcd.ts";
+import { quickMain } from "../bundle-release.ts";
+import { importBuilt, type Release } from "../releases.ts";
 
 const version = "3.5.30";
 

@@ -2,14 +2,14 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it, onTestFinished } from "vitest";
-import { openLedger } from "../../../src/adapters/records/folder-ledger.js";
-import type { ClientRecord } from "../../../src/adapters/records/ledger.js";
-import * as kinds from "../../../src/cluster-file/clients/every-kind.js";
-import * as load from "../../../src/cluster-file/load.js";
-import type { Problem } from "../../../src/engine/plan/plan.js";
-import { testFolder } from "../../backup/stores.js";
-import { ReleasedCluster } from "../released-cluster.js";
-import { importBuilt, type Release } from "../releases.js";
+import { openLedger } from "../../../src/adapters/records/folder-ledger.ts";
+import type { ClientRecord } from "../../../src/adapters/records/ledger.ts";
+import * as kinds from "../../../src/cluster-file/clients/every-kind.ts";
+import * as load from "../../../src/cluster-file/load.ts";
+import type { Problem } from "../../../src/engine/plan/plan.ts";
+import { testFolder } from "../../backup/stores.ts";
+import { ReleasedCluster } from "../released-cluster.ts";
+import { importBuilt, type Release } from "../releases.ts";
 
 const entriesOf = (path: string): object[] => JSON.parse(readFileSync(path, "utf8")) as object[];
 

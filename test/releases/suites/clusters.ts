@@ -2,10 +2,10 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, expect, it } from "vitest";
-import { said } from "../../cli/quorate.js";
-import { isCurrent, valuePaths } from "../json-keys.js";
-import { ReleasedCluster } from "../released-cluster.js";
-import { releases, type Release } from "../releases.js";
+import { said } from "../../cli/quorate.ts";
+import { isCurrent, valuePaths } from "../json-keys.ts";
+import { ReleasedCluster } from "../released-cluster.ts";
+import { releases, type Release } from "../releases.ts";
 
 const more = `tls: { revocation: true }
 auth:

@@ -1,13 +1,13 @@
 /** What `quorate serve` and its healing store from 1b0bec2 on: each release writes it, and today's build goes on with it. */
 import { existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { afterAll, beforeAll, expect, it, onTestFinished } from "vitest";
-import type * as library from "../../../src/index.js";
-import { healthLines, said } from "../../cli/quorate.js";
-import { quickPaces } from "../../heal/serving.js";
-import { freePorts } from "../../support/free-ports.js";
-import { ask, tokenIn } from "../../web/served.js";
-import { ReleasedCluster } from "../released-cluster.js";
-import { importBuilt, type Release } from "../releases.js";
+import type * as library from "../../../src/index.ts";
+import { healthLines, said } from "../../cli/quorate.ts";
+import { quickPaces } from "../../heal/serving.ts";
+import { freePorts } from "../../support/free-ports.ts";
+import { ask, tokenIn } from "../../web/served.ts";
+import { ReleasedCluster } from "../released-cluster.ts";
+import { importBuilt, type Release } from "../releases.ts";
 
 /** Of a cluster, as the page gets it. */
 interface State {

@@ -1,10 +1,10 @@
 /** Rehearsals, drills and saved histories of deletions: each release from 5bd26f2 on writes them. */
 import { readFileSync } from "node:fs";
 import { afterAll, beforeAll, expect, it } from "vitest";
-import type { History } from "../../../src/jobs/drill/history.js";
-import { judge } from "../../../src/jobs/drill/oracle/judge.js";
-import { ReleasedCluster } from "../released-cluster.js";
-import { importBuilt, isFrom, type Release } from "../releases.js";
+import type { History } from "../../../src/jobs/drill/history.ts";
+import { judge } from "../../../src/jobs/drill/oracle/judge.ts";
+import { ReleasedCluster } from "../released-cluster.ts";
+import { importBuilt, isFrom, type Release } from "../releases.ts";
 
 export function historiesOf(release: Release): void {
   const cluster = new ReleasedCluster(release);

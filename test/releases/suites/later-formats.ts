@@ -4,15 +4,15 @@ import { request } from "node:https";
 import { text } from "node:stream/consumers";
 import { generateX25519Identity, identityToRecipient } from "age-encryption";
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { openPasswords } from "../../../src/adapters/pki/user-passwords.js";
-import { openLedger } from "../../../src/adapters/records/folder-ledger.js";
-import * as library from "../../../src/index.js";
-import type { takeBackup } from "../../../src/jobs/backup/take-backup.js";
-import { healthLines, said } from "../../cli/quorate.js";
-import { MemoryNode, pki, specOf } from "../../control-plane/node.js";
-import { clientOptions } from "../../workload/child.js";
-import { ReleasedCluster } from "../released-cluster.js";
-import { importBuilt, type Release } from "../releases.js";
+import { openPasswords } from "../../../src/adapters/pki/user-passwords.ts";
+import { openLedger } from "../../../src/adapters/records/folder-ledger.ts";
+import * as library from "../../../src/index.ts";
+import type { takeBackup } from "../../../src/jobs/backup/take-backup.ts";
+import { healthLines, said } from "../../cli/quorate.ts";
+import { MemoryNode, pki, specOf } from "../../control-plane/node.ts";
+import { clientOptions } from "../../workload/child.ts";
+import { ReleasedCluster } from "../released-cluster.ts";
+import { importBuilt, type Release } from "../releases.ts";
 
 const users = `auth:
   enabled: false

@@ -1,8 +1,8 @@
 /** The records that a killed repair leaves, from 5bd26f2 on, of a member in somebody else's unit. */
 import { expect, it } from "vitest";
-import { said } from "../../lab/operator.js";
-import { fix, ReleasedHost } from "../released-host.js";
-import type { Release } from "../releases.js";
+import { said } from "../../lab/operator.ts";
+import { fix, ReleasedHost } from "../released-host.ts";
+import type { Release } from "../releases.ts";
 
 export function ownersUnitOf(release: Release): void {
   const host = new ReleasedHost(release);

@@ -1,7 +1,7 @@
 /** Today's build knows every kind of record of a release, in a format at least as new. */
 import { expect, it } from "vitest";
-import { recordFormats } from "../../../src/base/files/record-format.js";
-import { importBuilt, type Release } from "../releases.js";
+import { recordFormats } from "../../../src/base/files/record-format.ts";
+import { importBuilt, type Release } from "../releases.ts";
 
 export function recordKindsOf({ folder }: Release): void {
   it("no kind of record is dropped, and no format is lowered", async () => {

@@ -1,11 +1,11 @@
 /** The records that only rare commands write: each release from 1b0bec2 on writes them, and today's build uses them. */
 import { existsSync, readFileSync } from "node:fs";
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { adoptedNames } from "../../../src/adapters/pki/adopted-names.js";
-import * as library from "../../../src/index.js";
-import { freePorts } from "../../support/free-ports.js";
-import { ReleasedCluster } from "../released-cluster.js";
-import { importBuilt, type Release } from "../releases.js";
+import { adoptedNames } from "../../../src/adapters/pki/adopted-names.ts";
+import * as library from "../../../src/index.ts";
+import { freePorts } from "../../support/free-ports.ts";
+import { ReleasedCluster } from "../released-cluster.ts";
+import { importBuilt, type Release } from "../releases.ts";
 
 export function recordsOf(release: Release): void {
   const cluster = new ReleasedCluster(release);

@@ -2,10 +2,10 @@
 import { execFileSync } from "node:child_process";
 import { appendFileSync, copyFileSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { expect, it, onTestFinished } from "vitest";
-import { healthLines } from "../../cli/quorate.js";
-import { testAuthority } from "../../support/test-certificates.js";
-import { ReleasedCluster } from "../released-cluster.js";
-import type { Release } from "../releases.js";
+import { healthLines } from "../../cli/quorate.ts";
+import { testAuthority } from "../../support/test-certificates.ts";
+import { ReleasedCluster } from "../released-cluster.ts";
+import type { Release } from "../releases.ts";
 
 export function requestsOf(release: Release): void {
   it("its signed requests start a cluster, and writing them again keeps their keys", async () => {

@@ -2,10 +2,10 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it, onTestFinished } from "vitest";
-import { readLastTaken } from "../../../src/data/backup/last-taken.js";
-import { said } from "../../cli/quorate.js";
-import { ReleasedCluster } from "../released-cluster.js";
-import type { Release } from "../releases.js";
+import { readLastTaken } from "../../../src/data/backup/last-taken.ts";
+import { said } from "../../cli/quorate.ts";
+import { ReleasedCluster } from "../released-cluster.ts";
+import type { Release } from "../releases.ts";
 
 async function startedBy(release: Release): Promise<ReleasedCluster> {
   const cluster = new ReleasedCluster(release);

@@ -2,14 +2,14 @@
 import { readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { generateX25519Identity, identityToRecipient } from "age-encryption";
 import { afterAll, beforeAll, expect, it, onTestFinished } from "vitest";
-import { LocalOperator, said } from "../../cli/quorate.js";
-import { recover } from "../../recovery/broken-cluster.js";
-import { freePorts } from "../../support/free-ports.js";
-import { until } from "../../support/until.js";
-import { harm } from "../../truth/catalogue/harms.js";
-import { ask, tokenIn } from "../../web/served.js";
-import { ReleasedCluster } from "../released-cluster.js";
-import { isFrom, type Release } from "../releases.js";
+import { LocalOperator, said } from "../../cli/quorate.ts";
+import { recover } from "../../recovery/broken-cluster.ts";
+import { freePorts } from "../../support/free-ports.ts";
+import { until } from "../../support/until.ts";
+import { harm } from "../../truth/catalogue/harms.ts";
+import { ask, tokenIn } from "../../web/served.ts";
+import { ReleasedCluster } from "../released-cluster.ts";
+import { isFrom, type Release } from "../releases.ts";
 
 /** The first release stores none of these. */
 export function storedBy(release: Release): void {

@@ -3,13 +3,13 @@ import { globSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { generateX25519Identity, identityToRecipient } from "age-encryption";
 import { expect, it, onTestFinished } from "vitest";
-import { recordedProjects } from "../../../src/adapters/records/project-records.js";
-import { parseSharedFile } from "../../../src/adapters/records/shared/content.js";
-import { Colleagues } from "../../records/colleagues.js";
-import { testFolder } from "../../pki/test-folder.js";
-import { etcdFolder } from "../../support/etcd-binaries.js";
-import { quickMain } from "../bundle-release.js";
-import { importBuilt, type Release } from "../releases.js";
+import { recordedProjects } from "../../../src/adapters/records/project-records.ts";
+import { parseSharedFile } from "../../../src/adapters/records/shared/content.ts";
+import { Colleagues } from "../../records/colleagues.ts";
+import { testFolder } from "../../pki/test-folder.ts";
+import { etcdFolder } from "../../support/etcd-binaries.ts";
+import { quickMain } from "../bundle-release.ts";
+import { importBuilt, type Release } from "../releases.ts";
 
 export function teamRecordsOf({ folder }: Release): void {
   async function founded(more = ""): Promise<Colleagues> {

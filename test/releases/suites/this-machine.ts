@@ -1,8 +1,8 @@
 /** The cluster file, unit and records that `doctor --fix` of 1b0bec2 leaves on a member's own machine. */
 import { beforeEach, expect, it } from "vitest";
-import { said } from "../../lab/operator.js";
-import { fix, ReleasedHost } from "../released-host.js";
-import type { Release } from "../releases.js";
+import { said } from "../../lab/operator.ts";
+import { fix, ReleasedHost } from "../released-host.ts";
+import type { Release } from "../releases.ts";
 
 const keptFile = "/root/.local/state/quorate/here/etcd-solo/cluster.yaml";
 

@@ -1,12 +1,12 @@
 /** Members that a release has started, under systemd or as processes, keep running: each release renders its own unit. */
 import { expect, it } from "vitest";
-import { parseSpec } from "../../../src/cluster-file/load.js";
-import type { Reachable } from "../../../src/adapters/host/host.js";
-import { observe } from "../../../src/engine/observe/observe.js";
-import { desiredOf, settledSpec } from "../../../src/engine/plan/desired.js";
-import { attempt } from "../../fake/attempt.js";
-import { FakeWorld } from "../../fake/fake-world.js";
-import { importBuilt, type Release } from "../releases.js";
+import { parseSpec } from "../../../src/cluster-file/load.ts";
+import type { Reachable } from "../../../src/adapters/host/host.ts";
+import { observe } from "../../../src/engine/observe/observe.ts";
+import { desiredOf, settledSpec } from "../../../src/engine/plan/desired.ts";
+import { attempt } from "../../fake/attempt.ts";
+import { FakeWorld } from "../../fake/fake-world.ts";
+import { importBuilt, type Release } from "../releases.ts";
 
 const hosts = "name: c\nmembers: { a: 10.0.0.1, b: 10.0.0.2, c: 10.0.0.3 }\n";
 const files = {

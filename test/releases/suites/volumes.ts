@@ -4,10 +4,10 @@
  */
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, it, onTestFinished } from "vitest";
-import type { Ended } from "../../lab/execute.js";
-import { said } from "../../lab/operator.js";
-import type { Place } from "../../lab/place.js";
-import type { Suite } from "../each-release.js";
+import type { Ended } from "../../lab/execute.ts";
+import { said } from "../../lab/operator.ts";
+import type { Place } from "../../lab/place.ts";
+import type { Suite } from "../each-release.ts";
 
 export interface Runtime {
   /** Starts a cluster of one member. */

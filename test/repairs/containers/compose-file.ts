@@ -1,10 +1,10 @@
 /** This is the Compose file that the owner of a case writes. Pure. */
 import { stringify } from "yaml";
-import type { Traits } from "../case.js";
-import { asFlags, asVariables } from "../definitions.js";
-import { hasAuthority, type Layout, type Settings } from "../settings.js";
-import { scriptPath } from "../start-scripts.js";
-import { imageOf } from "./image.js";
+import type { Traits } from "../case.ts";
+import { asFlags, asVariables } from "../definitions.ts";
+import { hasAuthority, type Layout, type Settings } from "../settings.ts";
+import { scriptPath } from "../start-scripts.ts";
+import { imageOf } from "./image.ts";
 
 const subnet = "172.30.0";
 const configPath = "/etc/etcd/etcd.yaml";

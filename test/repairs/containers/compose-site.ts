@@ -1,18 +1,18 @@
 /** The members of a case are the services of a Compose project. A lost host is a removed container and volume. */
 import { cpSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { seenFromHere } from "../../lab/fault-places.js";
-import type { LabHost } from "../../lab/host.js";
-import { quoted } from "../../lab/place.js";
-import { membersOf, type RepairCase } from "../case.js";
-import type { CertificatesFor } from "../certificates.js";
-import { asConfigFile } from "../definitions.js";
-import { certificateNamesOf, settingsOf, type Bootstrap, type Layout, type Settings } from "../settings.js";
-import type { Shell, Site } from "../site.js";
-import { scriptOf } from "../start-scripts.js";
-import { composeFile, composeLayout } from "./compose-file.js";
-import { etcdctlOn } from "./etcdctl.js";
-import { shellWithDocker } from "./shells.js";
+import { seenFromHere } from "../../lab/fault-places.ts";
+import type { LabHost } from "../../lab/host.ts";
+import { quoted } from "../../lab/place.ts";
+import { membersOf, type RepairCase } from "../case.ts";
+import type { CertificatesFor } from "../certificates.ts";
+import { asConfigFile } from "../definitions.ts";
+import { certificateNamesOf, settingsOf, type Bootstrap, type Layout, type Settings } from "../settings.ts";
+import type { Shell, Site } from "../site.ts";
+import { scriptOf } from "../start-scripts.ts";
+import { composeFile, composeLayout } from "./compose-file.ts";
+import { etcdctlOn } from "./etcdctl.ts";
+import { shellWithDocker } from "./shells.ts";
 
 const project = "shop";
 const directory = `/srv/${project}`;

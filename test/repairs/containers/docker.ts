@@ -1,16 +1,16 @@
 /** One host with Docker runs case after case, each as the same Compose project. */
 import { mkdirSync } from "node:fs";
 import { join } from "node:path";
-import { createDockerLab } from "../../lab/by-docker.js";
-import { must } from "../../lab/execute.js";
-import { imageLoader } from "../../lab/images.js";
-import { etcdFolder } from "../../support/etcd-binaries.js";
-import { createCertificates } from "../certificates.js";
-import { packageParts } from "../copy-build.js";
-import type { CreateRepairLab } from "../site.js";
-import { ComposeSite } from "./compose-site.js";
-import { imageOf } from "./image.js";
-import { buildOnHost } from "./shells.js";
+import { createDockerLab } from "../../lab/by-docker.ts";
+import { must } from "../../lab/execute.ts";
+import { imageLoader } from "../../lab/images.ts";
+import { etcdFolder } from "../../support/etcd-binaries.ts";
+import { createCertificates } from "../certificates.ts";
+import { packageParts } from "../copy-build.ts";
+import type { CreateRepairLab } from "../site.ts";
+import { ComposeSite } from "./compose-site.ts";
+import { imageOf } from "./image.ts";
+import { buildOnHost } from "./shells.ts";
 
 export const createDockerRepairLab: CreateRepairLab = async (build) => {
   const { lab, host } = await createDockerLab();

@@ -1,11 +1,11 @@
 /** This machine's etcdctl asks the members from their host's network, which costs less than a process in a container. */
 import { join } from "node:path";
-import { execute } from "../../lab/execute.js";
-import type { LabHost } from "../../lab/host.js";
-import { etcdFolder } from "../../support/etcd-binaries.js";
-import type { Traits } from "../case.js";
-import { clientUrlOf, etcdctlFlags, type Layout } from "../settings.js";
-import type { Site } from "../site.js";
+import { execute } from "../../lab/execute.ts";
+import type { LabHost } from "../../lab/host.ts";
+import { etcdFolder } from "../../support/etcd-binaries.ts";
+import type { Traits } from "../case.ts";
+import { clientUrlOf, etcdctlFlags, type Layout } from "../settings.ts";
+import type { Site } from "../site.ts";
 
 export interface ClientFiles {
   readonly certificates: string;

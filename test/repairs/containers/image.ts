@@ -1,6 +1,6 @@
-import { etcdImage, type Image } from "../../lab/images.js";
-import { etcdWithShell } from "../../lab/pod-shapes.js";
-import type { Traits } from "../case.js";
+import { etcdImage, type Image } from "../../lab/images.ts";
+import { etcdWithShell } from "../../lab/pod-shapes.ts";
+import type { Traits } from "../case.ts";
 
 export function imageOf({ script, version, image }: Traits): Image {
   const usual = (script === "none" ? etcdImage : etcdWithShell)(version);

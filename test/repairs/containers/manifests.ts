@@ -1,9 +1,9 @@
 /** These are the Kubernetes objects that the owner of a case applies. Pure. */
-import { membersOf, type Traits } from "../case.js";
-import { asFlags, asVariables } from "../definitions.js";
-import { hasAuthority, settingsOf, type Bootstrap, type Layout } from "../settings.js";
-import { scriptOf } from "../start-scripts.js";
-import { imageOf } from "./image.js";
+import { membersOf, type Traits } from "../case.ts";
+import { asFlags, asVariables } from "../definitions.ts";
+import { hasAuthority, settingsOf, type Bootstrap, type Layout } from "../settings.ts";
+import { scriptOf } from "../start-scripts.ts";
+import { imageOf } from "./image.ts";
 
 const labels = { app: "etcd" };
 const service = "kv";

@@ -2,17 +2,17 @@
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
-import { exitsIn, onNode, type ContainerStatus, type PodsLab } from "../../lab/by-pods.js";
-import { until } from "../../lab/execute.js";
-import { seenFromHere } from "../../lab/fault-places.js";
-import { quoted } from "../../lab/place.js";
-import { membersOf, type RepairCase } from "../case.js";
-import type { CertificatesFor } from "../certificates.js";
-import { certificateNamesOf, type Bootstrap, type Layout } from "../settings.js";
-import type { Shell, Site } from "../site.js";
-import { etcdctlOn } from "./etcdctl.js";
-import { diskLabelOf, domainOf, podsLayout, statefulSetOf, surroundingsOf, volumeOf } from "./manifests.js";
-import { shellWithKubectl } from "./shells.js";
+import { exitsIn, onNode, type ContainerStatus, type PodsLab } from "../../lab/by-pods.ts";
+import { until } from "../../lab/execute.ts";
+import { seenFromHere } from "../../lab/fault-places.ts";
+import { quoted } from "../../lab/place.ts";
+import { membersOf, type RepairCase } from "../case.ts";
+import type { CertificatesFor } from "../certificates.ts";
+import { certificateNamesOf, type Bootstrap, type Layout } from "../settings.ts";
+import type { Shell, Site } from "../site.ts";
+import { etcdctlOn } from "./etcdctl.ts";
+import { diskLabelOf, domainOf, podsLayout, statefulSetOf, surroundingsOf, volumeOf } from "./manifests.ts";
+import { shellWithKubectl } from "./shells.ts";
 
 interface Pod {
   readonly metadata: { readonly name: string };

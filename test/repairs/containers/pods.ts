@@ -1,9 +1,9 @@
 /** All jobs of a run share one Kubernetes node, on which each case has a namespace. */
-import { createPodsLab, type PodsLab } from "../../lab/by-pods.js";
-import { createCertificates } from "../certificates.js";
-import type { CreateRepairLab } from "../site.js";
-import { imageOf } from "./image.js";
-import { PodsSite } from "./pods-site.js";
+import { createPodsLab, type PodsLab } from "../../lab/by-pods.ts";
+import { createCertificates } from "../certificates.ts";
+import type { CreateRepairLab } from "../site.ts";
+import { imageOf } from "./image.ts";
+import { PodsSite } from "./pods-site.ts";
 
 interface SharedNode {
   readonly starting: Promise<PodsLab>;

@@ -1,13 +1,13 @@
 /** The operator works on Docker's host, or on a machine with kubectl. An etcd on PATH stands in for a download. */
 import { mkdtempSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
-import type { PodsLab } from "../../lab/by-pods.js";
-import type { LabHost } from "../../lab/host.js";
-import { quoted } from "../../lab/place.js";
-import { clients } from "../../recovery/real-clients.js";
-import { etcdFolder } from "../../support/etcd-binaries.js";
-import { plainOutput } from "../../support/plain-output.js";
-import type { Shell } from "../site.js";
+import type { PodsLab } from "../../lab/by-pods.ts";
+import type { LabHost } from "../../lab/host.ts";
+import { quoted } from "../../lab/place.ts";
+import { clients } from "../../recovery/real-clients.ts";
+import { etcdFolder } from "../../support/etcd-binaries.ts";
+import { plainOutput } from "../../support/plain-output.ts";
+import type { Shell } from "../site.ts";
 
 /** Docker's host has the judged build here, and a directory for each version of etcd. */
 export const buildOnHost = "/opt/judged";

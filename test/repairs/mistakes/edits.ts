@@ -1,5 +1,5 @@
 /** Makes exactly the edits that doctor prints, from its words alone. Pure. */
-import type { Files } from "./spoil.js";
+import type { Files } from "./spoil.ts";
 
 /** A word as a shell would read it. */
 const word = String.raw`((?:'[^']*'|\\'|[^\s'])+)`;

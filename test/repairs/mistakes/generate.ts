@@ -1,7 +1,7 @@
 /** The cases of `npm run test:mistakes`. An ID always gives the same set-up and the same mistakes. Pure. */
-import type { RepairCase } from "../case.js";
-import { describeTraits, drawnCase as drawnSetUp, plainTraits, withTraits } from "../generate.js";
-import { Dice, mistakeKinds, spoil, unitPath, type Files, type MistakeKind, type Spoilt } from "./spoil.js";
+import type { RepairCase } from "../case.ts";
+import { describeTraits, drawnCase as drawnSetUp, plainTraits, withTraits } from "../generate.ts";
+import { Dice, mistakeKinds, spoil, unitPath, type Files, type MistakeKind, type Spoilt } from "./spoil.ts";
 
 export interface MistakeCase {
   readonly id: string;

@@ -3,12 +3,12 @@ import { join, resolve } from "node:path";
 import { parseArgs } from "node:util";
 import { labLacks } from "../../../scripts/lab-needs.mjs";
 import { lifeEtcdLacks } from "../../../scripts/test-etcd.mjs";
-import { project } from "../../lab/folders.js";
-import { lastFailures, runGenerator, type Options } from "../../lab/generator.js";
-import { releaseNamed, wholeNumber } from "../options.js";
-import { Clusters } from "./cluster.js";
-import { caseNamed, describeCase, drawnCase, type MistakeCase } from "./generate.js";
-import { afterOneRound, runCase } from "./run-case.js";
+import { project } from "../../lab/folders.ts";
+import { lastFailures, runGenerator, type Options } from "../../lab/generator.ts";
+import { releaseNamed, wholeNumber } from "../options.ts";
+import { Clusters } from "./cluster.ts";
+import { caseNamed, describeCase, drawnCase, type MistakeCase } from "./generate.ts";
+import { afterOneRound, runCase } from "./run-case.ts";
 
 const usage = `npm run test:mistakes -- [--cases N] [--from SEED] | --only ID,… | --failed
   [--list] [--release COMMIT] [--results FILE] [--keep]`;

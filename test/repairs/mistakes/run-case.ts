@@ -2,14 +2,14 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { isDeepStrictEqual } from "node:util";
-import type { Verdict } from "../../lab/generator.js";
-import { quoted } from "../../lab/place.js";
-import type { AdvisedStep } from "../advice.js";
-import { Operator } from "../operator.js";
-import type { Transcript } from "../transcript.js";
-import type { Cluster, Clusters } from "./cluster.js";
-import { afterStep } from "./edits.js";
-import { spoiltFiles, type MistakeCase } from "./generate.js";
+import type { Verdict } from "../../lab/generator.ts";
+import { quoted } from "../../lab/place.ts";
+import type { AdvisedStep } from "../advice.ts";
+import { Operator } from "../operator.ts";
+import type { Transcript } from "../transcript.ts";
+import type { Cluster, Clusters } from "./cluster.ts";
+import { afterStep } from "./edits.ts";
+import { spoiltFiles, type MistakeCase } from "./generate.ts";
 
 const mostAttempts = 25;
 const mostRounds = 2;

@@ -1,9 +1,9 @@
 /** Gives a host the circumstances of a case. `wipe.sh` undoes what is on its disk. */
-import { must } from "../../lab/execute.js";
-import type { LabHost } from "../../lab/host.js";
-import { imageLoader } from "../../lab/images.js";
-import type { Traits } from "../case.js";
-import { imageOf } from "../containers/image.js";
+import { must } from "../../lab/execute.ts";
+import type { LabHost } from "../../lab/host.ts";
+import { imageLoader } from "../../lab/images.ts";
+import type { Traits } from "../case.ts";
+import { imageOf } from "../containers/image.ts";
 
 export async function applyCircumstances(host: LabHost, traits: Traits): Promise<void> {
   const sshd = [

@@ -1,8 +1,8 @@
 /** Which host of the lab has which member, and under which name. */
-import type { LabHost } from "../../lab/host.js";
-import type { Lab } from "../../lab/lab.js";
-import { membersOf, type Traits } from "../case.js";
-import { formerMember, type Layout } from "../settings.js";
+import type { LabHost } from "../../lab/host.ts";
+import type { Lab } from "../../lab/lab.ts";
+import { membersOf, type Traits } from "../case.ts";
+import { formerMember, type Layout } from "../settings.ts";
 
 const mostMembers = 5;
 const former = { name: "former", address: "10.64.3.99" };

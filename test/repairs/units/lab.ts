@@ -1,15 +1,15 @@
 /** A lab of hosts for systemd units. A host boots when a case first needs it, and is wiped after each. */
 import { chmodSync, copyFileSync, mkdirSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { must } from "../../lab/execute.js";
-import { createLab, type Lab } from "../../lab/lab.js";
-import { libatomicOfNode } from "../../lab/operator-machine.js";
-import { etcdFolder, minorVersions } from "../../support/etcd-binaries.js";
-import { createCertificates } from "../certificates.js";
-import { packageParts } from "../copy-build.js";
-import type { CreateRepairLab, RepairLab } from "../site.js";
-import { labHosts } from "./hosts.js";
-import { UnitsSite } from "./site.js";
+import { must } from "../../lab/execute.ts";
+import { createLab, type Lab } from "../../lab/lab.ts";
+import { libatomicOfNode } from "../../lab/operator-machine.ts";
+import { etcdFolder, minorVersions } from "../../support/etcd-binaries.ts";
+import { createCertificates } from "../certificates.ts";
+import { packageParts } from "../copy-build.ts";
+import type { CreateRepairLab, RepairLab } from "../site.ts";
+import { labHosts } from "./hosts.ts";
+import { UnitsSite } from "./site.ts";
 
 /** Hosts with Docker cost more, so they are a lab of their own, which is made when a case first needs it. */
 export const createUnitsRepairLab: CreateRepairLab = async (build) => {

@@ -1,10 +1,10 @@
 /** The unit of a member and the files that it reads, by their paths. Pure. */
-import type { Traits } from "../case.js";
-import { imageOf } from "../containers/image.js";
-import { asConfigFile, asFlags, asVariables } from "../definitions.js";
-import type { Quirk } from "../quirks.js";
-import type { Settings } from "../settings.js";
-import { scriptPath } from "../start-scripts.js";
+import type { Traits } from "../case.ts";
+import { imageOf } from "../containers/image.ts";
+import { asConfigFile, asFlags, asVariables } from "../definitions.ts";
+import type { Quirk } from "../quirks.ts";
+import type { Settings } from "../settings.ts";
+import { scriptPath } from "../start-scripts.ts";
 
 const configFile = "/etc/etcd/etcd.yml";
 const variablesFile = "/etc/etcd/etcd.env";

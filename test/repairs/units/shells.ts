@@ -1,14 +1,14 @@
 /** The operator of units works on a machine of their own with `--ssh`, or as root on one host. */
 import { mkdtempSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import type { Lab } from "../../lab/lab.js";
-import { quoted } from "../../lab/place.js";
-import { etcdFolder } from "../../support/etcd-binaries.js";
-import { plainOutput } from "../../support/plain-output.js";
-import { hostedOf, membersOf, victimsOf, type Traits } from "../case.js";
-import type { Shell } from "../site.js";
-import { setLoginLimit } from "./host-circumstances.js";
-import type { Hosts } from "./hosts.js";
+import type { Lab } from "../../lab/lab.ts";
+import { quoted } from "../../lab/place.ts";
+import { etcdFolder } from "../../support/etcd-binaries.ts";
+import { plainOutput } from "../../support/plain-output.ts";
+import { hostedOf, membersOf, victimsOf, type Traits } from "../case.ts";
+import type { Shell } from "../site.ts";
+import { setLoginLimit } from "./host-circumstances.ts";
+import type { Hosts } from "./hosts.ts";
 
 export const homeOnHost = "/root/operator";
 

@@ -1,12 +1,12 @@
 /** The members of a case as their owner's systemd units, each on a host of its own. */
 import { cpSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { must, type Ended } from "../../lab/execute.js";
-import type { Lab } from "../../lab/lab.js";
-import { namespaceOf } from "../../lab/network.js";
-import { etcdFolder } from "../../support/etcd-binaries.js";
-import { membersOf, type RepairCase } from "../case.js";
-import type { CertificatesFor } from "../certificates.js";
+import { must, type Ended } from "../../lab/execute.ts";
+import type { Lab } from "../../lab/lab.ts";
+import { namespaceOf } from "../../lab/network.ts";
+import { etcdFolder } from "../../support/etcd-binaries.ts";
+import { membersOf, type RepairCase } from "../case.ts";
+import type { CertificatesFor } from "../certificates.ts";
 import {
   certificateNamesOf,
   clientUrlOf,
@@ -15,13 +15,13 @@ import {
   logFile,
   settingsOf,
   type Bootstrap,
-} from "../settings.js";
-import type { Shell, Site } from "../site.js";
-import { scriptOf, scriptPath } from "../start-scripts.js";
-import { applyCircumstances, inNetworkOf } from "./host-circumstances.js";
-import { Hosts } from "./hosts.js";
-import { ownersFilesOf, userOf } from "./owners-files.js";
-import { describeShells, homeOnHost, seatOf, shellOnHost, shellOverSsh } from "./shells.js";
+} from "../settings.ts";
+import type { Shell, Site } from "../site.ts";
+import { scriptOf, scriptPath } from "../start-scripts.ts";
+import { applyCircumstances, inNetworkOf } from "./host-circumstances.ts";
+import { Hosts } from "./hosts.ts";
+import { ownersFilesOf, userOf } from "./owners-files.ts";
+import { describeShells, homeOnHost, seatOf, shellOnHost, shellOverSsh } from "./shells.ts";
 
 const wipe = readFileSync(new URL("wipe.sh", import.meta.url), "utf8");
 const start = "systemctl reset-failed; systemctl start --no-block etcd";

@@ -1,8 +1,8 @@
 /** Every change of the scenarios, with listed clients of each kind. */
 import { describe, expect, test } from "vitest";
 import { parse } from "yaml";
-import { ClientsWorld } from "../../fake/clients/clients-world.js";
-import { changes, only } from "../changes.js";
+import { ClientsWorld } from "../../fake/clients/clients-world.ts";
+import { changes, only } from "../changes.ts";
 
 const tls = { tls: true };
 

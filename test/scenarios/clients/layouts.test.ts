@@ -1,14 +1,14 @@
 /** Listed clients on the layouts that their owners choose: on a member's host, with own flags, with dependencies. */
 import { describe, expect, test } from "vitest";
 import { parse } from "yaml";
-import { clientProblemsNow } from "../../../src/engine/plan/clients/client-problems.js";
-import { survey } from "../../../src/jobs/run/survey/survey.js";
-import type { Attempt } from "../../fake/attempt.js";
-import { ClientsWorld } from "../../fake/clients/clients-world.js";
-import { restore } from "../../fake/restoring.js";
-import { only } from "../changes.js";
-import { withMember } from "../../../src/engine/observe/facts.js";
-import { retire } from "../../../src/engine/plan/rules/remove-members.js";
+import { clientProblemsNow } from "../../../src/engine/plan/clients/client-problems.ts";
+import { survey } from "../../../src/jobs/run/survey/survey.ts";
+import type { Attempt } from "../../fake/attempt.ts";
+import { ClientsWorld } from "../../fake/clients/clients-world.ts";
+import { restore } from "../../fake/restoring.ts";
+import { only } from "../changes.ts";
+import { withMember } from "../../../src/engine/observe/facts.ts";
+import { retire } from "../../../src/engine/plan/rules/remove-members.ts";
 
 const of = (names: string, more = {}) => only(names, { tls: true, ...more });
 const urlsOf = (names: string) => of(names).members.map(({ client }) => client.url);

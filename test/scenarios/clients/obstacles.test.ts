@@ -1,11 +1,11 @@
 /** What `up` does when a listed client cannot simply follow. */
 import { describe, expect, test } from "vitest";
 import { parse } from "yaml";
-import { ClientsWorld, withClients } from "../../fake/clients/clients-world.js";
-import { manifestPath } from "../../fake/clients/fake-client.js";
-import { killedIn, restore, undo } from "../../fake/restoring.js";
-import { only } from "../changes.js";
-import { attempt, type Attempt } from "../../fake/attempt.js";
+import { ClientsWorld, withClients } from "../../fake/clients/clients-world.ts";
+import { manifestPath } from "../../fake/clients/fake-client.ts";
+import { killedIn, restore, undo } from "../../fake/restoring.ts";
+import { only } from "../changes.ts";
+import { attempt, type Attempt } from "../../fake/attempt.ts";
 
 const of = (names: string) => only(names, { tls: true });
 const urlsOf = (names: string) => of(names).members.map(({ client }) => client.url);

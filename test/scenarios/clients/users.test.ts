@@ -1,12 +1,12 @@
 /** Listed clients get users with the least rights, and no key that opens more than they need. */
 import { describe, expect, test } from "vitest";
-import type { AuthSpec } from "../../../src/cluster-file/auth-spec.js";
-import type { Spec } from "../../../src/cluster-file/spec.js";
-import { survey } from "../../../src/jobs/run/survey/survey.js";
-import { attempt } from "../../fake/attempt.js";
-import { ClientsWorld, withClients } from "../../fake/clients/clients-world.js";
-import { FakeWorld } from "../../fake/fake-world.js";
-import { only } from "../changes.js";
+import type { AuthSpec } from "../../../src/cluster-file/auth-spec.ts";
+import type { Spec } from "../../../src/cluster-file/spec.ts";
+import { survey } from "../../../src/jobs/run/survey/survey.ts";
+import { attempt } from "../../fake/attempt.ts";
+import { ClientsWorld, withClients } from "../../fake/clients/clients-world.ts";
+import { FakeWorld } from "../../fake/fake-world.ts";
+import { only } from "../changes.ts";
 
 const root = { roles: { root: [] }, users: { root: { roles: ["root"], password: undefined } } };
 const plain = only("abc", { tls: true });

@@ -1,8 +1,8 @@
 /** The listed clients, seen from the machine of a person who has no key of the CA. */
 import { expect, test } from "vitest";
-import type { Authority } from "../../../src/adapters/pki/authority.js";
-import { ClientsWorld } from "../../fake/clients/clients-world.js";
-import { only } from "../changes.js";
+import type { Authority } from "../../../src/adapters/pki/authority.ts";
+import { ClientsWorld } from "../../fake/clients/clients-world.ts";
+import { only } from "../changes.ts";
 
 async function planWith(state: ClientsWorld["unfit"]) {
   const world = await ClientsWorld.running(only("abc", { tls: true }), "{ kube-apiserver: { hosts: cp1 } }");

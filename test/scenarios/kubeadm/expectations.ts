@@ -1,9 +1,9 @@
 /** What holds for every run on nodes of kubeadm, and for the nodes after a repair. */
 import { expect } from "vitest";
-import type { Step } from "../../../src/engine/steps/kinds.js";
-import { attempt, type Attempt } from "../../fake/attempt.js";
-import type { KubeadmWorld } from "../../fake/kubeadm/kubeadm-world.js";
-import { manifestFolder, pkiFolder, stoppedFolder } from "../../fake/kubeadm/manifests.js";
+import type { Step } from "../../../src/engine/steps/kinds.ts";
+import { attempt, type Attempt } from "../../fake/attempt.ts";
+import type { KubeadmWorld } from "../../fake/kubeadm/kubeadm-world.ts";
+import { manifestFolder, pkiFolder, stoppedFolder } from "../../fake/kubeadm/manifests.ts";
 
 export const codesOf = ({ plan, error, report }: Attempt): string[] =>
   [...(plan?.problems ?? []), error, report?.failure].flatMap((one) => one?.code ?? []);

@@ -1,8 +1,8 @@
 /** A recovery that fails after it has stopped members. */
 import { expect, it } from "vitest";
-import { adoptedNodes } from "../../fake/kubeadm/kubeadm-world.js";
-import { recover } from "../../fake/kubeadm/repairs.js";
-import { expectDone, expectWhole, kubeadmFiles } from "./expectations.js";
+import { adoptedNodes } from "../../fake/kubeadm/kubeadm-world.ts";
+import { recover } from "../../fake/kubeadm/repairs.ts";
+import { expectDone, expectWhole, kubeadmFiles } from "./expectations.ts";
 
 it("starts again what ran, leaves no record of itself, and can be begun again", async () => {
   const world = await adoptedNodes();

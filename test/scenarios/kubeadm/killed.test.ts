@@ -1,12 +1,12 @@
 /** quorate is killed at every step boundary of a run on nodes of kubeadm, and the same command is run again. */
 import { describe, expect, it } from "vitest";
-import { attempt, type Attempt, type AttemptOptions } from "../../fake/attempt.js";
-import { adoptedNodes, type KubeadmWorld } from "../../fake/kubeadm/kubeadm-world.js";
-import { rebuild, recover } from "../../fake/kubeadm/repairs.js";
-import { killedIn, restore, undo } from "../../fake/restoring.js";
-import { spreadPoints } from "../../support/matrix.js";
-import { killedAtAction } from "../killed-at-action.js";
-import { codesOf, expectWhole, foundings, kubeadmFiles, upgradeAll } from "./expectations.js";
+import { attempt, type Attempt, type AttemptOptions } from "../../fake/attempt.ts";
+import { adoptedNodes, type KubeadmWorld } from "../../fake/kubeadm/kubeadm-world.ts";
+import { rebuild, recover } from "../../fake/kubeadm/repairs.ts";
+import { killedIn, restore, undo } from "../../fake/restoring.ts";
+import { spreadPoints } from "../../support/matrix.ts";
+import { killedAtAction } from "../killed-at-action.ts";
+import { codesOf, expectWhole, foundings, kubeadmFiles, upgradeAll } from "./expectations.ts";
 
 interface Command {
   /** What has happened to the nodes before. */

@@ -1,12 +1,12 @@
 /** `restore`, `rebuild` and `recover` on nodes of kubeadm. */
 import { describe, expect, it } from "vitest";
-import { gatherEvidence } from "../../../src/engine/diagnosis/evidence/gather.js";
-import { attempt } from "../../fake/attempt.js";
-import { adoptedNodes, type KubeadmWorld } from "../../fake/kubeadm/kubeadm-world.js";
-import { rebuild, recover } from "../../fake/kubeadm/repairs.js";
-import { killedIn, restore, undo } from "../../fake/restoring.js";
-import { codesOf, expectDone, expectWhole, foundings, kubeadmFiles } from "./expectations.js";
-import { orderOf, stepsOf, upgradeAll, watchApiServers } from "./expectations.js";
+import { gatherEvidence } from "../../../src/engine/diagnosis/evidence/gather.ts";
+import { attempt } from "../../fake/attempt.ts";
+import { adoptedNodes, type KubeadmWorld } from "../../fake/kubeadm/kubeadm-world.ts";
+import { rebuild, recover } from "../../fake/kubeadm/repairs.ts";
+import { killedIn, restore, undo } from "../../fake/restoring.ts";
+import { codesOf, expectDone, expectWhole, foundings, kubeadmFiles } from "./expectations.ts";
+import { orderOf, stepsOf, upgradeAll, watchApiServers } from "./expectations.ts";
 
 const clusterIdIn = (world: KubeadmWorld): string | undefined => world.kubelet("a").process?.identity.clusterId;
 

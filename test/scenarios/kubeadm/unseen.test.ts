@@ -1,13 +1,13 @@
 /** These repairs run where quorate reaches the client API, but neither the metrics nor the peer ports. */
 import { expect, it } from "vitest";
-import { EtcdError, type Cluster, type Member } from "../../../src/adapters/etcd/cluster.js";
-import { planRecovery } from "../../../src/jobs/recover/plan-recovery.js";
-import { attempt } from "../../fake/attempt.js";
-import { adoptedNodes, type KubeadmWorld } from "../../fake/kubeadm/kubeadm-world.js";
-import { rebuild, recover } from "../../fake/kubeadm/repairs.js";
-import { restore } from "../../fake/restoring.js";
-import { codesOf, expectDone, expectWhole } from "./expectations.js";
-import { emptyDatabase } from "../../fake/kubeadm/etcd-files.js";
+import { EtcdError, type Cluster, type Member } from "../../../src/adapters/etcd/cluster.ts";
+import { planRecovery } from "../../../src/jobs/recover/plan-recovery.ts";
+import { attempt } from "../../fake/attempt.ts";
+import { adoptedNodes, type KubeadmWorld } from "../../fake/kubeadm/kubeadm-world.ts";
+import { rebuild, recover } from "../../fake/kubeadm/repairs.ts";
+import { restore } from "../../fake/restoring.ts";
+import { codesOf, expectDone, expectWhole } from "./expectations.ts";
+import { emptyDatabase } from "../../fake/kubeadm/etcd-files.ts";
 
 function changeApi(world: KubeadmWorld, change: (cluster: Cluster) => Partial<Cluster>): void {
   const open = world.session.bind(world);

@@ -1,11 +1,11 @@
 /** `up`, `restart`, `drill`, `stop` and `destroy` on nodes of kubeadm. */
 import { describe, expect, it } from "vitest";
-import { attempt } from "../../fake/attempt.js";
-import { adoptedNodes, kubeadmSpec, KubeadmWorld } from "../../fake/kubeadm/kubeadm-world.js";
-import { manifestFolder } from "../../fake/kubeadm/manifests.js";
-import { rebuild } from "../../fake/kubeadm/repairs.js";
-import { restore } from "../../fake/restoring.js";
-import { codesOf, expectDone, expectWhole, kubeadmFiles, orderOf, stepsOf, watchApiServers } from "./expectations.js";
+import { attempt } from "../../fake/attempt.ts";
+import { adoptedNodes, kubeadmSpec, KubeadmWorld } from "../../fake/kubeadm/kubeadm-world.ts";
+import { manifestFolder } from "../../fake/kubeadm/manifests.ts";
+import { rebuild } from "../../fake/kubeadm/repairs.ts";
+import { restore } from "../../fake/restoring.ts";
+import { codesOf, expectDone, expectWhole, kubeadmFiles, orderOf, stepsOf, watchApiServers } from "./expectations.ts";
 
 const pidsIn = ({ machines }: KubeadmWorld): unknown => machines.map(({ supervisor }) => supervisor.process?.pid);
 

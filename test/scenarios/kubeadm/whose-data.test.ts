@@ -1,15 +1,15 @@
 /** Nodes of kubeadm that serve, and whose data is not what it seems. */
 import { describe, expect, it } from "vitest";
-import { clusterIdOf } from "../../../src/adapters/etcd/identity.js";
-import { markerPath } from "../../../src/adapters/host/host.js";
-import { observe } from "../../../src/engine/observe/observe.js";
-import { observeVerdict } from "../../../src/engine/diagnosis/verdict/observe-answers.js";
-import { attempt } from "../../fake/attempt.js";
-import { placeOf, writeIdentity } from "../../fake/fake-identity.js";
-import { adoptedNodes, type KubeadmWorld } from "../../fake/kubeadm/kubeadm-world.js";
-import { recover } from "../../fake/kubeadm/repairs.js";
-import { restore } from "../../fake/restoring.js";
-import { codesOf, expectDone, expectWhole, orderOf } from "./expectations.js";
+import { clusterIdOf } from "../../../src/adapters/etcd/identity.ts";
+import { markerPath } from "../../../src/adapters/host/host.ts";
+import { observe } from "../../../src/engine/observe/observe.ts";
+import { observeVerdict } from "../../../src/engine/diagnosis/verdict/observe-answers.ts";
+import { attempt } from "../../fake/attempt.ts";
+import { placeOf, writeIdentity } from "../../fake/fake-identity.ts";
+import { adoptedNodes, type KubeadmWorld } from "../../fake/kubeadm/kubeadm-world.ts";
+import { recover } from "../../fake/kubeadm/repairs.ts";
+import { restore } from "../../fake/restoring.ts";
+import { codesOf, expectDone, expectWhole, orderOf } from "./expectations.ts";
 
 /** The state, and the IDs of the causes. */
 async function verdictOf(world: KubeadmWorld): Promise<string[]> {

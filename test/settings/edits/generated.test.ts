@@ -1,14 +1,14 @@
 /** The generator's mistakes, without a lab. `npm run test:mistakes` lets real etcd judge the same. */
 import { expect, it } from "vitest";
-import { nextStartAfter } from "../../../src/engine/observe/settings/edits/next-start.js";
-import type { Trial } from "../../../src/engine/observe/settings/edits/trial.js";
-import { hasMistakes, tryEdits } from "../../../src/engine/observe/settings/edits/try-edits.js";
-import { drawnCase, spoiltFiles } from "../../repairs/mistakes/generate.js";
-import type { Files } from "../../repairs/mistakes/spoil.js";
-import { lastBootstrapOf, peerUrlOf, settingsOf, type Layout } from "../../repairs/settings.js";
-import { membersOf } from "../../repairs/case.js";
-import { ownersFilesOf } from "../../repairs/units/owners-files.js";
-import { afterAdvice, configuration, ownData, startWith, trialOf } from "./trials.js";
+import { nextStartAfter } from "../../../src/engine/observe/settings/edits/next-start.ts";
+import type { Trial } from "../../../src/engine/observe/settings/edits/trial.ts";
+import { hasMistakes, tryEdits } from "../../../src/engine/observe/settings/edits/try-edits.ts";
+import { drawnCase, spoiltFiles } from "../../repairs/mistakes/generate.ts";
+import type { Files } from "../../repairs/mistakes/spoil.ts";
+import { lastBootstrapOf, peerUrlOf, settingsOf, type Layout } from "../../repairs/settings.ts";
+import { membersOf } from "../../repairs/case.ts";
+import { ownersFilesOf } from "../../repairs/units/owners-files.ts";
+import { afterAdvice, configuration, ownData, startWith, trialOf } from "./trials.ts";
 
 const addressOf = (member: string): string => `10.64.3.1${member.at(-1)}`;
 const layout: Layout = { hostOf: addressOf, addressOf, dataDirectory: "/var/lib/etcd", tlsDirectory: "/etc/etcd/tls" };

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { pastStartsIn } from "../../../src/engine/diagnosis/evidence/past-starts.js";
+import { pastStartsIn } from "../../../src/engine/diagnosis/evidence/past-starts.ts";
 
 const line = (msg: string, fields: object = {}): string =>
   JSON.stringify({ level: "info", ts: "2027-01-08T10:00:00.000Z", caller: "embed/etcd.go:1", msg, ...fields });

@@ -5,12 +5,12 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
-import { everyFlag } from "../../../src/cluster-file/flags/lines.js";
-import { isSwitch } from "../../../src/engine/observe/flags.js";
-import { hasMistakes } from "../../../src/engine/observe/settings/edits/try-edits.js";
-import { etcdFolder, minorVersions } from "../../support/etcd-binaries.js";
-import { freePorts } from "../../support/free-ports.js";
-import { configuration, trialOf, unit } from "./trials.js";
+import { everyFlag } from "../../../src/cluster-file/flags/lines.ts";
+import { isSwitch } from "../../../src/engine/observe/flags.ts";
+import { hasMistakes } from "../../../src/engine/observe/settings/edits/try-edits.ts";
+import { etcdFolder, minorVersions } from "../../support/etcd-binaries.ts";
+import { freePorts } from "../../support/free-ports.ts";
+import { configuration, trialOf, unit } from "./trials.ts";
 
 const directory = mkdtempSync(join(tmpdir(), "quorate-refusals-"));
 afterAll(() => rmSync(directory, { recursive: true }));

@@ -1,16 +1,16 @@
 /** A member's files as a trial gets them, read as on a host. Edits are made by the generator's operator, from their words. */
-import type { DataFact, UnitFact } from "../../../src/adapters/host/host.js";
-import type { LoggedStart } from "../../../src/engine/observe/settings/reading.js";
-import type { DefinitionFile, FileForm } from "../../../src/engine/observe/settings/edits/in-memory.js";
-import type { PastStart, Trial } from "../../../src/engine/observe/settings/edits/trial.js";
-import type { TriedEdits } from "../../../src/engine/observe/settings/edits/tried.js";
-import { tryEdits } from "../../../src/engine/observe/settings/edits/try-edits.js";
-import type { Settings } from "../../../src/engine/observe/settings/values.js";
-import { definitionOn } from "../../../src/jobs/connect/discovery/definitions.js";
-import type { Supervisor } from "../../../src/jobs/connect/discovery/discovered-member.js";
-import { instructionsFor } from "../../../src/platforms/instructions.js";
-import { afterStep } from "../../repairs/mistakes/edits.js";
-import type { Files } from "../../repairs/mistakes/spoil.js";
+import type { DataFact, UnitFact } from "../../../src/adapters/host/host.ts";
+import type { LoggedStart } from "../../../src/engine/observe/settings/reading.ts";
+import type { DefinitionFile, FileForm } from "../../../src/engine/observe/settings/edits/in-memory.ts";
+import type { PastStart, Trial } from "../../../src/engine/observe/settings/edits/trial.ts";
+import type { TriedEdits } from "../../../src/engine/observe/settings/edits/tried.ts";
+import { tryEdits } from "../../../src/engine/observe/settings/edits/try-edits.ts";
+import type { Settings } from "../../../src/engine/observe/settings/values.ts";
+import { definitionOn } from "../../../src/jobs/connect/discovery/definitions.ts";
+import type { Supervisor } from "../../../src/jobs/connect/discovery/discovered-member.ts";
+import { instructionsFor } from "../../../src/platforms/instructions.ts";
+import { afterStep } from "../../repairs/mistakes/edits.ts";
+import type { Files } from "../../repairs/mistakes/spoil.ts";
 
 export const unit = "/etc/systemd/system/etcd.service";
 export const dropIn = "/etc/systemd/system/etcd.service.d/override.conf";

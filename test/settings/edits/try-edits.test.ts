@@ -1,10 +1,10 @@
 import { describe, expect, it } from "vitest";
-import { tryEdits } from "../../../src/engine/observe/settings/edits/try-edits.js";
-import type { Trial } from "../../../src/engine/observe/settings/edits/trial.js";
-import { asConfigFile, asFlags, asVariables } from "../../repairs/definitions.js";
-import type { Files } from "../../repairs/mistakes/spoil.js";
-import { afterAdvice, configuration, dropIn, goodSettings, manifest, ownData } from "./trials.js";
-import { startWith, stepsOf, trialOf, unit, variables } from "./trials.js";
+import { tryEdits } from "../../../src/engine/observe/settings/edits/try-edits.ts";
+import type { Trial } from "../../../src/engine/observe/settings/edits/trial.ts";
+import { asConfigFile, asFlags, asVariables } from "../../repairs/definitions.ts";
+import type { Files } from "../../repairs/mistakes/spoil.ts";
+import { afterAdvice, configuration, dropIn, goodSettings, manifest, ownData } from "./trials.ts";
+import { startWith, stepsOf, trialOf, unit, variables } from "./trials.ts";
 
 const service = (...lines: string[]): string => `[Service]\n${lines.join("\n")}\nRestart=on-failure\n`;
 const settings = { ...goodSettings, "snapshot-count": "100" };

@@ -1,7 +1,7 @@
 /** The damages among which a generated case chooses. A new one changes the case of every seed. */
 import { closeSync, copyFileSync, existsSync, openSync, readdirSync, readSync, rmSync, truncateSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { harms, overwrite } from "./harms.js";
+import { harms, overwrite } from "./harms.ts";
 
 export interface MemberFiles {
   /** The folder `member` of the data. */

@@ -1,7 +1,7 @@
 /** What etcdctl sees of a cluster, in any place. */
 import { setTimeout as pause } from "node:timers/promises";
-import { fillerKey } from "./faults.js";
-import type { WithEtcdctl } from "./place.js";
+import { fillerKey } from "./faults.ts";
+import type { WithEtcdctl } from "./place.ts";
 
 export type Keys = Readonly<Record<string, string>>;
 

@@ -1,6 +1,6 @@
 /** The faults, each staged in one way for every place. */
-import { harm } from "./harms.js";
-import type { FaultPlace, WithEtcdctl } from "./place.js";
+import { harm } from "./harms.ts";
+import type { FaultPlace, WithEtcdctl } from "./place.ts";
 
 export const fillerKey = "/filler";
 const fillMs = 600_000;

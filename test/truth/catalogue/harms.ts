@@ -1,8 +1,8 @@
 /** What happens to the data directory of a member that does not run. */
 import { closeSync, openSync, readdirSync, readFileSync, rmSync, statSync, writeSync } from "node:fs";
 import { join } from "node:path";
-import type { WithFiles } from "./place.js";
-import { recordEnds } from "./wal-records.js";
+import type { WithFiles } from "./place.ts";
+import { recordEnds } from "./wal-records.ts";
 
 const pageBytes = 4096;
 

@@ -1,12 +1,12 @@
 /** Every fault on one of the lab's set-ups: one staging serves doctor, the repair and the checks. */
 import { join } from "node:path";
 import { afterAll, beforeEach, expect, test } from "vitest";
-import { SetUpCluster } from "../../lab/set-ups/cluster.js";
-import { Shell } from "../../lab/set-ups/shell.js";
-import type { SetUp } from "../../lab/set-ups/set-up.js";
-import { expectEditTakesEffect, expectUntouched, expectWhole } from "./checks.js";
-import { insist, makeLeader, putKeys, type Keys } from "./etcdctl.js";
-import { faults, type FaultName } from "./faults.js";
+import { SetUpCluster } from "../../lab/set-ups/cluster.ts";
+import { Shell } from "../../lab/set-ups/shell.ts";
+import type { SetUp } from "../../lab/set-ups/set-up.ts";
+import { expectEditTakesEffect, expectUntouched, expectWhole } from "./checks.ts";
+import { insist, makeLeader, putKeys, type Keys } from "./etcdctl.ts";
+import { faults, type FaultName } from "./faults.ts";
 
 interface Case {
   readonly fault: FaultName;

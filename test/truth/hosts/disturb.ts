@@ -1,9 +1,9 @@
 /** The disturbances that need hosts. */
-import { heal, partition } from "../../lab/faults.js";
-import { nameOf, type Primitive } from "../case.js";
-import { ask, patientMs } from "../judge.js";
-import { whileStopped } from "../subject.js";
-import type { HostsSite } from "./site.js";
+import { heal, partition } from "../../lab/faults.ts";
+import { nameOf, type Primitive } from "../case.ts";
+import { ask, patientMs } from "../judge.ts";
+import { whileStopped } from "../subject.ts";
+import type { HostsSite } from "./site.ts";
 
 export async function disturbHosts(site: HostsSite, one: Primitive): Promise<void> {
   const members = "members" in one ? one.members : [];

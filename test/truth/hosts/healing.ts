@@ -1,8 +1,8 @@
 /** Lets `quorate serve` do all that it will do. */
 import { writeFileSync } from "node:fs";
-import { Serving } from "../../heal/serving.js";
-import { until } from "../../support/until.js";
-import type { Subject } from "../subject.js";
+import { Serving } from "../../heal/serving.ts";
+import { until } from "../../support/until.ts";
+import type { Subject } from "../subject.ts";
 
 const paces = "pace: { api: 2s, hosts: 20s, standby: 3s }\nnotify: { after: 1s }\n";
 

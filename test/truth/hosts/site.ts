@@ -1,11 +1,11 @@
 /** A cluster on the lab's hosts, with one more host as a spare. */
 import { join } from "node:path";
-import { labFolder } from "../../lab/folders.js";
-import type { LabHost } from "../../lab/host.js";
-import { createLab, type Lab } from "../../lab/lab.js";
-import { inside } from "../../lab/network.js";
-import { nameOf, type Layout } from "../case.js";
-import { Subject } from "../subject.js";
+import { labFolder } from "../../lab/folders.ts";
+import type { LabHost } from "../../lab/host.ts";
+import { createLab, type Lab } from "../../lab/lab.ts";
+import { inside } from "../../lab/network.ts";
+import { nameOf, type Layout } from "../case.ts";
+import { Subject } from "../subject.ts";
 
 const addressOf = (member: number): string => `10.64.3.${10 + member}`;
 

@@ -1,14 +1,14 @@
 /** One case on the lab's hosts: disturbs a new cluster, lets it heal, runs the repair, and judges each of these. */
 import { setTimeout as sleep } from "node:timers/promises";
-import { describeCase, type Repair, type TruthCase } from "../case.js";
-import { disturbAll } from "../disturb.js";
-import { judgeLoss, judgeUnasked } from "../loss.js";
-import { prepare } from "../prepare.js";
-import type { Breach } from "../rules.js";
-import type { Judgement } from "../trial.js";
-import { disturbHosts } from "./disturb.js";
-import { letHeal } from "./healing.js";
-import { HostsSite, type Setting } from "./site.js";
+import { describeCase, type Repair, type TruthCase } from "../case.ts";
+import { disturbAll } from "../disturb.ts";
+import { judgeLoss, judgeUnasked } from "../loss.ts";
+import { prepare } from "../prepare.ts";
+import type { Breach } from "../rules.ts";
+import type { Judgement } from "../trial.ts";
+import { disturbHosts } from "./disturb.ts";
+import { letHeal } from "./healing.ts";
+import { HostsSite, type Setting } from "./site.ts";
 
 /** For a returning member to call its peers. */
 const returnMs = 3_000;

@@ -1,6 +1,6 @@
 /** A case of the outside judge in containers or pods, from a seed. Nothing here knows a cause of quorate. */
 import * as fc from "fast-check";
-import { draw } from "../../support/draw.js";
+import { draw } from "../../support/draw.ts";
 
 export const places = ["docker", "pods"] as const;
 

@@ -2,13 +2,13 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import prepareLabs from "../../lab/before-all.js";
-import { createDockerLab } from "../../lab/by-docker.js";
-import { createPodsLab } from "../../lab/by-pods.js";
-import type { Place, PlaceOptions } from "../../lab/place.js";
-import type { Result } from "../runner.js";
-import type { PlaceCase } from "./case.js";
-import { PlaceTrial } from "./trial.js";
+import prepareLabs from "../../lab/before-all.ts";
+import { createDockerLab } from "../../lab/by-docker.ts";
+import { createPodsLab } from "../../lab/by-pods.ts";
+import type { Place, PlaceOptions } from "../../lab/place.ts";
+import type { Result } from "../runner.ts";
+import type { PlaceCase } from "./case.ts";
+import { PlaceTrial } from "./trial.ts";
 
 interface Machine {
   readonly create: (name: string, options: PlaceOptions) => Promise<Place>;

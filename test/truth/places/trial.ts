@@ -1,11 +1,11 @@
 /** One case in containers or pods: the faults, what the reading verbs say of them, and what `doctor --fix` keeps. */
 import { appendFileSync } from "node:fs";
-import type { Ended } from "../../lab/execute.js";
-import type { Place } from "../../lab/place.js";
-import { contentOf, describeLook, isSame, type Look, type Seen } from "../judge.js";
-import { brokenPromise, falseAlarm, type Breach } from "../rules.js";
-import type { Judgement } from "../trial.js";
-import type { Fault, PlaceCase } from "./case.js";
+import type { Ended } from "../../lab/execute.ts";
+import type { Place } from "../../lab/place.ts";
+import { contentOf, describeLook, isSame, type Look, type Seen } from "../judge.ts";
+import { brokenPromise, falseAlarm, type Breach } from "../rules.ts";
+import type { Judgement } from "../trial.ts";
+import type { Fault, PlaceCase } from "./case.ts";
 
 const readingVerbs = ["health", "status", "doctor"] as const;
 

@@ -1,7 +1,7 @@
 /** The changes of alarms, leases, users and roles during a workload. */
-import { AlarmType, prefixEnd, type CallOptions } from "../../etcd-client/client.js";
-import type { Clients } from "./clients.js";
-import type { Dice, Requests } from "./requests.js";
+import { AlarmType, prefixEnd, type CallOptions } from "../../etcd-client/client.ts";
+import type { Clients } from "./clients.ts";
+import type { Dice, Requests } from "./requests.ts";
 
 export class Operator {
   readonly #clients: Clients;

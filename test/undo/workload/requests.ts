@@ -1,8 +1,8 @@
 /** Seeded requests for etcd. Every value is sent once, so a value names its request. */
 import { createHash } from "node:crypto";
-import type { Txn } from "../../../src/adapters/etcd/keys/api.js";
-import type { Compare, RequestOp } from "../../../src/adapters/etcd/proto/rpc.js";
-import { compare, op } from "../../etcd-client/client.js";
+import type { Txn } from "../../../src/adapters/etcd/keys/api.ts";
+import type { Compare, RequestOp } from "../../../src/adapters/etcd/proto/rpc.ts";
+import { compare, op } from "../../etcd-client/client.ts";
 
 export class Dice {
   readonly #seed: number;

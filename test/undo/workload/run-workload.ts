@@ -3,12 +3,12 @@ import { execFileSync } from "node:child_process";
 import { rmSync, writeFileSync } from "node:fs";
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { op, openClient } from "../../etcd-client/client.js";
-import { etcdFolder } from "../../support/etcd-binaries.js";
-import type { RealEtcd } from "../../support/real-etcd.js";
-import { Clients } from "./clients.js";
-import { Operator } from "./operator.js";
-import { Dice, Requests } from "./requests.js";
+import { op, openClient } from "../../etcd-client/client.ts";
+import { etcdFolder } from "../../support/etcd-binaries.ts";
+import type { RealEtcd } from "../../support/real-etcd.ts";
+import { Clients } from "./clients.ts";
+import { Operator } from "./operator.ts";
+import { Dice, Requests } from "./requests.ts";
 
 export interface Workload {
   readonly clients: Clients;

@@ -1,7 +1,7 @@
 /** The clients of a drill, with connections and credentials of their own. */
-import type { WorkloadClient } from "../../../src/jobs/drill/clients/client.js";
-import * as drill from "../../../src/jobs/drill/clients/workload.js";
-import { openClient, type TlsMaterial, type UserCredentials } from "../../etcd-client/client.js";
+import type { WorkloadClient } from "../../../src/jobs/drill/clients/client.ts";
+import * as drill from "../../../src/jobs/drill/clients/workload.ts";
+import { openClient, type TlsMaterial, type UserCredentials } from "../../etcd-client/client.ts";
 
 export type Workload = drill.Workload;
 

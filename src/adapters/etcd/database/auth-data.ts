@@ -1,9 +1,9 @@
 /** Users with their password hashes, and roles, as they move from one database to another. */
-import { Role, User } from "../proto/auth.js";
-import type { BoltFile } from "./bolt-file.js";
-import { decoded } from "./bolt-tree.js";
-import type { Pair } from "./bolt-writer.js";
-import { sortedByKey } from "./snapshot-writer.js";
+import { Role, User } from "../proto/auth.ts";
+import type { BoltFile } from "./bolt-file.ts";
+import { decoded } from "./bolt-tree.ts";
+import type { Pair } from "./bolt-writer.ts";
+import { sortedByKey } from "./snapshot-writer.ts";
 
 /** It has secrets, so it belongs in no plan and no event. */
 export interface AuthData {

@@ -1,6 +1,6 @@
 /** Reads a snapshot, or a copy of `member/snap/db`. Reads are synchronous, since there is one for each page. */
 import { closeSync, fstatSync, openSync, readSync } from "node:fs";
-import { DamagedDatabase, headBytes, metaIn, type BoltMeta } from "./bolt-meta.js";
+import { DamagedDatabase, headBytes, metaIn, type BoltMeta } from "./bolt-meta.ts";
 import {
   bucketsIn,
   corrupt,
@@ -11,10 +11,10 @@ import {
   type Entry,
   type Leaf,
   type Slice,
-} from "./bolt-tree.js";
-import { PageClaims } from "./page-claims.js";
-import { elementBytes, headerBytes, pageKind, u16, u32, u64 } from "./pages.js";
-import { readingAhead } from "./read-ahead.js";
+} from "./bolt-tree.ts";
+import { PageClaims } from "./page-claims.ts";
+import { elementBytes, headerBytes, pageKind, u16, u32, u64 } from "./pages.ts";
+import { readingAhead } from "./read-ahead.ts";
 
 /** A longer node is read only if its entries need that much, since one changed bit can make it gigabytes long. */
 const trustedNodeBytes = 4 * 2 ** 20;

@@ -1,5 +1,5 @@
 /** The two meta pages at the start of a bbolt file. Layout: bbolt, internal/common/meta.go. */
-import { headerBytes, magic, metaBytes, u32, u64 } from "./pages.js";
+import { headerBytes, magic, metaBytes, u32, u64 } from "./pages.ts";
 
 /** A database file that etcd could not use. */
 export class DamagedDatabase extends RangeError {

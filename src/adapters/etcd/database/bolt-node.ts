@@ -3,8 +3,8 @@
  * the elements, and their keys and values in order and without a gap, into as few zeroed pages as they need (node.go,
  * `write` and `spill`). So a changed count, length or offset shows.
  */
-import { compareAt } from "./byte-view.js";
-import { bucketFlag, elementBytes, headerBytes, pageKind } from "./pages.js";
+import { compareAt } from "./byte-view.ts";
+import { bucketFlag, elementBytes, headerBytes, pageKind } from "./pages.ts";
 
 export interface Layout {
   readonly littleEndian: boolean;

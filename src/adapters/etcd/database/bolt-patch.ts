@@ -4,13 +4,13 @@
  * do not: bbolt then finds the free pages when it opens the file.
  */
 import { closeSync, ftruncateSync, openSync, writeSync } from "node:fs";
-import { readAt } from "./bolt-file.js";
-import { headBytes, metaChecksum, metaIn, type BoltMeta } from "./bolt-meta.js";
-import { faultOfNode } from "./bolt-node.js";
-import { corrupt } from "./bolt-tree.js";
-import type { Pair } from "./bolt-writer.js";
-import { viewOf } from "./byte-view.js";
-import { bucketFlag, elementBytes, headerBytes, magic, pageKind, u16, u32, u64 } from "./pages.js";
+import { readAt } from "./bolt-file.ts";
+import { headBytes, metaChecksum, metaIn, type BoltMeta } from "./bolt-meta.ts";
+import { faultOfNode } from "./bolt-node.ts";
+import { corrupt } from "./bolt-tree.ts";
+import type { Pair } from "./bolt-writer.ts";
+import { viewOf } from "./byte-view.ts";
+import { bucketFlag, elementBytes, headerBytes, magic, pageKind, u16, u32, u64 } from "./pages.ts";
 
 export interface BoltPatch {
   /** The new content of small buckets, sorted by key. */

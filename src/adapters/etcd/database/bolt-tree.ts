@@ -2,11 +2,11 @@
  * Walks the B+ trees of a bbolt file. Layout: bbolt, bucket.go and internal/common/page.go. A scan makes no object per
  * key and reads no page twice, so the file's size bounds the work.
  */
-import { DamagedDatabase } from "./bolt-meta.js";
-import { countOf, faultOfNode, isLeaf, keyIn, type KeyAt, type KeyRange } from "./bolt-node.js";
-import { viewOf } from "./byte-view.js";
-import { PageClaims } from "./page-claims.js";
-import { bucketFlag, elementBytes, headerBytes, u16, u32, u64 } from "./pages.js";
+import { DamagedDatabase } from "./bolt-meta.ts";
+import { countOf, faultOfNode, isLeaf, keyIn, type KeyAt, type KeyRange } from "./bolt-node.ts";
+import { viewOf } from "./byte-view.ts";
+import { PageClaims } from "./page-claims.ts";
+import { bucketFlag, elementBytes, headerBytes, u16, u32, u64 } from "./pages.ts";
 
 /** Some bytes of the file, and their offset in it. */
 export interface Slice {

@@ -1,9 +1,9 @@
 /** Writes a new bbolt file from sorted entries, with full pages, as etcd's defragmentation does. */
 import { open } from "node:fs/promises";
-import { KeptBytes } from "../../../base/files/kept-bytes.js";
-import { metaChecksum } from "./bolt-meta.js";
-import type { Entry } from "./bolt-tree.js";
-import { bucketFlag, elementBytes, headerBytes, magic, pageKind } from "./pages.js";
+import { KeptBytes } from "../../../base/files/kept-bytes.ts";
+import { metaChecksum } from "./bolt-meta.ts";
+import type { Entry } from "./bolt-tree.ts";
+import { bucketFlag, elementBytes, headerBytes, magic, pageKind } from "./pages.ts";
 
 export type Pair = Pick<Entry, "key" | "value">;
 

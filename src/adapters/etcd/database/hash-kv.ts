@@ -1,9 +1,9 @@
 /** etcd's HashKV, computed from a file: CRC-32C of the bucket's name and its entries (server/storage/mvcc/hash.go). */
-import { compareVersions } from "../../../base/versions/versions.js";
-import { crc32c } from "../wal/crc32c.js";
-import type { BoltFile } from "./bolt-file.js";
-import { nameOf } from "./key-index.js";
-import { changesIn, revisionBytes, storeState } from "./mvcc.js";
+import { compareVersions } from "../../../base/versions/versions.ts";
+import { crc32c } from "../wal/crc32c.ts";
+import type { BoltFile } from "./bolt-file.ts";
+import { nameOf } from "./key-index.ts";
+import { changesIn, revisionBytes, storeState } from "./mvcc.ts";
 
 /**
  * Comparable only with hashes of the same revision and compact revision.

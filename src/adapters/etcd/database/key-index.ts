@@ -1,8 +1,8 @@
 /** What an index has of a key: its name, and where its value is on the disk. */
-import { bufferOf } from "../keys/bytes.js";
-import type { BoltFile } from "./bolt-file.js";
-import type { StoredChange } from "./mvcc.js";
-import type { ScannedChange } from "./scan-changes.js";
+import { bufferOf } from "../keys/bytes.ts";
+import type { BoltFile } from "./bolt-file.ts";
+import type { StoredChange } from "./mvcc.ts";
+import type { ScannedChange } from "./scan-changes.ts";
 
 /** Where an encoded KeyValue is. */
 export interface Place {

@@ -1,7 +1,7 @@
 /** The bucket `lease`. Its values have the ID in field 1 and the granted TTL in field 2 (server/lease/leasepb). */
 import { BinaryReader, BinaryWriter } from "@bufbuild/protobuf/wire";
-import type { BoltFile } from "./bolt-file.js";
-import { decoded, type Entry } from "./bolt-tree.js";
+import type { BoltFile } from "./bolt-file.ts";
+import { decoded, type Entry } from "./bolt-tree.ts";
 
 /** The granted TTL in seconds by lease ID. @throws DamagedDatabase */
 export function leasesIn(file: Pick<BoltFile, "entries">): Map<bigint, bigint> {

@@ -1,7 +1,7 @@
 /** What etcd keeps in the buckets `key` and `meta` (server/storage/mvcc, server/storage/schema). */
-import { KeyValue } from "../proto/kv.js";
-import type { BoltFile } from "./bolt-file.js";
-import { corrupt, decoded, type Entry } from "./bolt-tree.js";
+import { KeyValue } from "../proto/kv.ts";
+import type { BoltFile } from "./bolt-file.ts";
+import { corrupt, decoded, type Entry } from "./bolt-tree.ts";
 
 export interface StoreState {
   readonly revision: bigint;

@@ -4,9 +4,9 @@
  * as damaged.
  */
 import { open, type FileHandle } from "node:fs/promises";
-import { headBytes, metaIn, type BoltMeta } from "./bolt-meta.js";
-import { corrupt, entriesIn } from "./bolt-tree.js";
-import { elementBytes, headerBytes, pageKind, u16, u32, u64 } from "./pages.js";
+import { headBytes, metaIn, type BoltMeta } from "./bolt-meta.ts";
+import { corrupt, entriesIn } from "./bolt-tree.ts";
+import { elementBytes, headerBytes, pageKind, u16, u32, u64 } from "./pages.ts";
 
 export interface Part {
   readonly offset: number;

@@ -2,7 +2,7 @@
  * Reads an etcd database file (bbolt) from a stream. The file may be gigabytes long, so only those pages are kept that
  * can lead to another bucket than `key`. Layout: bbolt, internal/common/{page,meta}.go.
  */
-import { PageStream } from "./page-stream.js";
+import { PageStream } from "./page-stream.ts";
 
 /** Numbers in the pages have the byte order of the member's machine. */
 export interface Pages {

@@ -2,9 +2,9 @@
  * Finds the revision of a snapshot while it streams by, since etcd does not say at which one it took it. It is the
  * last key of the bucket "key" (server/storage/mvcc/kvstore.go, restore). One number per page is enough to find that.
  */
-import { elementBytes, headerBytes, Sieve, u32, u64, type Pages } from "./pages.js";
-import { bucketsIn } from "./bolt-tree.js";
-import { bucketOf, sourceOf } from "./stored-members.js";
+import { elementBytes, headerBytes, Sieve, u32, u64, type Pages } from "./pages.ts";
+import { bucketsIn } from "./bolt-tree.ts";
+import { bucketOf, sourceOf } from "./stored-members.ts";
 
 export interface Position {
   readonly revision: bigint;

@@ -1,8 +1,8 @@
 /** What a database has that makes etcd refuse requests: alarms, users and roles. */
-import { AlarmMember } from "../proto/rpc.js";
-import type { BoltFile } from "./bolt-file.js";
-import { decoded } from "./bolt-tree.js";
-import { authIn, type StoredAuth } from "./stored-auth.js";
+import { AlarmMember } from "../proto/rpc.ts";
+import type { BoltFile } from "./bolt-file.ts";
+import { decoded } from "./bolt-tree.ts";
+import { authIn, type StoredAuth } from "./stored-auth.ts";
 
 export interface Restrictions {
   readonly alarms: readonly AlarmMember[];

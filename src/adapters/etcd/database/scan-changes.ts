@@ -1,12 +1,12 @@
 /** Visits all changes in the bucket `key` without creating an object for each, which would take most of the time. */
-import { KeyValue } from "../proto/kv.js";
-import type { BoltFile } from "./bolt-file.js";
-import { corrupt, decoded } from "./bolt-tree.js";
-import { bytesIn, compareAt, copyAt, viewOf } from "./byte-view.js";
-import { EncodedKeyValue } from "./encoded-key-value.js";
-import { revisionBytes, revisionKey } from "./mvcc.js";
-import { bucketFlag, elementBytes, headerBytes } from "./pages.js";
-import { PageClaims } from "./page-claims.js";
+import { KeyValue } from "../proto/kv.ts";
+import type { BoltFile } from "./bolt-file.ts";
+import { corrupt, decoded } from "./bolt-tree.ts";
+import { bytesIn, compareAt, copyAt, viewOf } from "./byte-view.ts";
+import { EncodedKeyValue } from "./encoded-key-value.ts";
+import { revisionBytes, revisionKey } from "./mvcc.ts";
+import { bucketFlag, elementBytes, headerBytes } from "./pages.ts";
+import { PageClaims } from "./page-claims.ts";
 
 /** A put or a deletion. The scan changes this object and its `bytes` for the next one. */
 export class ScannedChange extends EncodedKeyValue {

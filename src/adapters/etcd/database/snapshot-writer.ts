@@ -2,9 +2,9 @@
 import { createHash } from "node:crypto";
 import { createReadStream } from "node:fs";
 import { appendFile } from "node:fs/promises";
-import type { BoltFile } from "./bolt-file.js";
-import { writeBoltFile, type Pair } from "./bolt-writer.js";
-import { revisionKey } from "./mvcc.js";
+import type { BoltFile } from "./bolt-file.ts";
+import { writeBoltFile, type Pair } from "./bolt-writer.ts";
+import { revisionKey } from "./mvcc.ts";
 
 type Replaced = Readonly<Record<string, Iterable<Pair>>>;
 

@@ -1,9 +1,9 @@
 /** The buckets `auth`, `authUsers` and `authRoles` (server/storage/schema/auth.go). */
-import type { Grant } from "../../../cluster-file/grant.js";
-import { grantOf } from "../member-auth.js";
-import { Role, User } from "../proto/auth.js";
-import type { BoltFile } from "./bolt-file.js";
-import { decoded } from "./bolt-tree.js";
+import type { Grant } from "../../../cluster-file/grant.ts";
+import { grantOf } from "../member-auth.ts";
+import { Role, User } from "../proto/auth.ts";
+import type { BoltFile } from "./bolt-file.ts";
+import { decoded } from "./bolt-tree.ts";
 
 export interface StoredAuth {
   readonly enabled: boolean;

@@ -3,10 +3,10 @@
  * 3.6 takes its member list from the v3 store; 3.4 and 3.5 take theirs from the v2 store
  * (server/etcdserver/api/membership/store.go).
  */
-import type { StoredMembers } from "../cluster.js";
-import type { BoltFile } from "./bolt-file.js";
-import { entriesOf, type PageSource, type Slice } from "./bolt-tree.js";
-import { pagesOf, type Pages } from "./pages.js";
+import type { StoredMembers } from "../cluster.ts";
+import type { BoltFile } from "./bolt-file.ts";
+import { entriesOf, type PageSource, type Slice } from "./bolt-tree.ts";
+import { pagesOf, type Pages } from "./pages.ts";
 
 /** @param snapshot the whole snapshot @throws RangeError when it is not an etcd snapshot */
 export async function storedMembersIn(snapshot: AsyncIterable<Uint8Array>): Promise<StoredMembers> {

@@ -1,7 +1,7 @@
 /** Finds endpoints in DNS, as etcd's client does (client/pkg/srv/srv.go). */
 import dns from "node:dns/promises";
-import { QuorateError } from "../../../base/errors/errors.js";
-import { within } from "../../../base/time/within.js";
+import { QuorateError } from "../../../base/errors/errors.ts";
+import { within } from "../../../base/time/within.ts";
 
 export interface SrvRequest {
   readonly domain: string;

@@ -1,9 +1,9 @@
 /** Keys, leases and watches at one member, as an interface. 64-bit numbers are bigint. */
-import { EtcdError } from "../cluster.js";
-import type { Event, KeyValue } from "../proto/kv.js";
-import type * as rpc from "../proto/rpc.js";
-import type { CallOptions } from "../transport/call-options.js";
-import type { Bytes } from "./bytes.js";
+import { EtcdError } from "../cluster.ts";
+import type { Event, KeyValue } from "../proto/kv.ts";
+import type * as rpc from "../proto/rpc.ts";
+import type { CallOptions } from "../transport/call-options.ts";
+import type { Bytes } from "./bytes.ts";
 
 export type { CallOptions, Event, KeyValue };
 

@@ -1,8 +1,8 @@
-import type { Caller } from "../transport/caller.js";
-import type { KeyClient } from "./api.js";
-import { kvOf } from "./kv.js";
-import { leaseOf } from "./lease.js";
-import { watch } from "./watch.js";
+import type { Caller } from "../transport/caller.ts";
+import type { KeyClient } from "./api.ts";
+import { kvOf } from "./kv.ts";
+import { leaseOf } from "./lease.ts";
+import { watch } from "./watch.ts";
 
 export const keyClient = (caller: Caller): KeyClient => ({
   kv: kvOf(caller),

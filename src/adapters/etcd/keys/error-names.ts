@@ -3,7 +3,7 @@
  * description: several share a status code, and some codes changed between 3.5 and 3.6. The complete description must
  * match, as in etcd's own client.
  */
-import type { EtcdError } from "../cluster.js";
+import type { EtcdError } from "../cluster.ts";
 
 const descriptions = {
   "key is not provided": "EmptyKey",

@@ -1,9 +1,9 @@
 /** Keys and values. */
-import { CompactionRequest, KVDefinition } from "../proto/rpc.js";
-import type { Caller } from "../transport/caller.js";
-import { methodOf } from "../transport/method.js";
-import type { Kv } from "./api.js";
-import { deleteRangeRequest, putRequest, rangeRequest, txnRequest } from "./requests.js";
+import { CompactionRequest, KVDefinition } from "../proto/rpc.ts";
+import type { Caller } from "../transport/caller.ts";
+import { methodOf } from "../transport/method.ts";
+import type { Kv } from "./api.ts";
+import { deleteRangeRequest, putRequest, rangeRequest, txnRequest } from "./requests.ts";
 
 const { methods } = KVDefinition;
 const range = methodOf(KVDefinition, methods.range);

@@ -1,5 +1,5 @@
 /** Leases: etcd deletes their keys when they expire. */
-import { EtcdError } from "../cluster.js";
+import { EtcdError } from "../cluster.ts";
 import {
   LeaseDefinition,
   LeaseGrantRequest,
@@ -8,13 +8,13 @@ import {
   LeaseRevokeRequest,
   LeaseTimeToLiveRequest,
   type LeaseKeepAliveResponse,
-} from "../proto/rpc.js";
-import type { Lease } from "./api.js";
-import { methodOf } from "../transport/method.js";
-import { grpcStatus } from "../transport/status.js";
-import { BidiCall } from "../transport/bidi-call.js";
-import type { CallOptions } from "../transport/call-options.js";
-import type { Caller } from "../transport/caller.js";
+} from "../proto/rpc.ts";
+import type { Lease } from "./api.ts";
+import { methodOf } from "../transport/method.ts";
+import { grpcStatus } from "../transport/status.ts";
+import { BidiCall } from "../transport/bidi-call.ts";
+import type { CallOptions } from "../transport/call-options.ts";
+import type { Caller } from "../transport/caller.ts";
 
 const { methods } = LeaseDefinition;
 const grant = methodOf(LeaseDefinition, methods.leaseGrant);

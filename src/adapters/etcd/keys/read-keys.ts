@@ -1,8 +1,8 @@
 /** Reads the keys and values of one member. The reads are local and small, so they need no quorum and delay nobody. */
-import { asEtcdError, EtcdError } from "../cluster.js";
-import type { KeyReading, Kv } from "./api.js";
-import { prefixRange } from "./bytes.js";
-import { isTooLarge } from "./error-names.js";
+import { asEtcdError, EtcdError } from "../cluster.ts";
+import type { KeyReading, Kv } from "./api.ts";
+import { prefixRange } from "./bytes.ts";
+import { isTooLarge } from "./error-names.ts";
 
 const mostBytes = 128 * 2 ** 20;
 const pageBytes = 2 ** 20;

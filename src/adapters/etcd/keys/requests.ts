@@ -1,7 +1,7 @@
 /** Requests for keys, which are sent alone or as parts of a transaction. */
-import { RangeRequest, type DeleteRangeRequest, type PutRequest, type TxnRequest } from "../proto/rpc.js";
-import type { DeleteRangeOptions, PutOptions, RangeOptions, Txn } from "./api.js";
-import { bytesOf, type Bytes } from "./bytes.js";
+import { RangeRequest, type DeleteRangeRequest, type PutRequest, type TxnRequest } from "../proto/rpc.ts";
+import type { DeleteRangeOptions, PutOptions, RangeOptions, Txn } from "./api.ts";
+import { bytesOf, type Bytes } from "./bytes.ts";
 
 export function rangeRequest(key: Bytes, { rangeEnd = "", ...rest }: RangeOptions = {}): RangeRequest {
   return { ...RangeRequest.create(), ...rest, key: bytesOf(key), rangeEnd: bytesOf(rangeEnd) };

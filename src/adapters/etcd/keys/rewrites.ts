@@ -1,8 +1,8 @@
 /** Whether a revision deletes a key and writes it again. Only a watch shows both changes. */
-import { asEtcdError, EtcdError } from "../cluster.js";
-import { Event_EventType } from "../proto/kv.js";
-import type { Event, KeyClient } from "./api.js";
-import { isTooLarge } from "./error-names.js";
+import { asEtcdError, EtcdError } from "../cluster.ts";
+import { Event_EventType } from "../proto/kv.ts";
+import type { Event, KeyClient } from "./api.ts";
+import { isTooLarge } from "./error-names.ts";
 
 /** @throws EtcdError, also when the revision is compacted, or when the login may not read all keys */
 export async function rewritesKeysAt(client: KeyClient, revision: bigint, deadline: number): Promise<boolean> {

@@ -1,8 +1,8 @@
 /** The parts of a transaction. */
-import { Compare_CompareResult, Compare_CompareTarget, type Compare, type RequestOp } from "../proto/rpc.js";
-import { bytesOf, noBytes, type Bytes } from "./bytes.js";
-import type { DeleteRangeOptions, PutOptions, RangeOptions, Txn } from "./api.js";
-import { deleteRangeRequest, putRequest, rangeRequest, txnRequest } from "./requests.js";
+import { Compare_CompareResult, Compare_CompareTarget, type Compare, type RequestOp } from "../proto/rpc.ts";
+import { bytesOf, noBytes, type Bytes } from "./bytes.ts";
+import type { DeleteRangeOptions, PutOptions, RangeOptions, Txn } from "./api.ts";
+import { deleteRangeRequest, putRequest, rangeRequest, txnRequest } from "./requests.ts";
 
 export type Comparison = "=" | "!=" | ">" | "<";
 

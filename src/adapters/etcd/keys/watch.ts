@@ -1,13 +1,13 @@
 /** Watches keys: returns every change once and in order, also when the member restarts. */
-import { EtcdError } from "../cluster.js";
-import { WatchCreateRequest, WatchDefinition, type WatchRequest, type WatchResponse } from "../proto/rpc.js";
-import { methodOf } from "../transport/method.js";
-import { grpcStatus } from "../transport/status.js";
-import { CompactedError, type WatchBatch, type WatchOptions } from "./api.js";
-import { bytesOf, type Bytes } from "./bytes.js";
-import { BidiCall } from "../transport/bidi-call.js";
-import type { CallOptions } from "../transport/call-options.js";
-import type { Caller } from "../transport/caller.js";
+import { EtcdError } from "../cluster.ts";
+import { WatchCreateRequest, WatchDefinition, type WatchRequest, type WatchResponse } from "../proto/rpc.ts";
+import { methodOf } from "../transport/method.ts";
+import { grpcStatus } from "../transport/status.ts";
+import { CompactedError, type WatchBatch, type WatchOptions } from "./api.ts";
+import { bytesOf, type Bytes } from "./bytes.ts";
+import { BidiCall } from "../transport/bidi-call.ts";
+import type { CallOptions } from "../transport/call-options.ts";
+import type { Caller } from "../transport/caller.ts";
 
 const watchMethod = methodOf(WatchDefinition, WatchDefinition.methods.watch);
 /** Milliseconds between attempts to reconnect, doubled after each attempt up to the maximum. */

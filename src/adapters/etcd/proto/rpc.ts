@@ -6,8 +6,8 @@
 
 /* eslint-disable */
 import { BinaryReader, BinaryWriter } from "@bufbuild/protobuf/wire";
-import { Permission, UserAddOptions } from "./auth.js";
-import { Event, KeyValue } from "./kv.js";
+import { Permission, UserAddOptions } from "./auth.ts";
+import { Event, KeyValue } from "./kv.ts";
 
 export const protobufPackage = "etcdserverpb";
 

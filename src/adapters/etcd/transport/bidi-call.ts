@@ -1,11 +1,11 @@
 /** A bidirectional streaming call. */
 import type { ClientHttp2Stream } from "node:http2";
-import { EtcdError } from "../cluster.js";
-import { Call, type CallOptions } from "./call.js";
-import type { Connection } from "./connection.js";
-import { encode, type Method } from "./method.js";
-import { responsesOf, frame } from "./request.js";
-import { grpcStatus } from "./status.js";
+import { EtcdError } from "../cluster.ts";
+import { Call, type CallOptions } from "./call.ts";
+import type { Connection } from "./connection.ts";
+import { encode, type Method } from "./method.ts";
+import { responsesOf, frame } from "./request.ts";
+import { grpcStatus } from "./status.ts";
 
 export class BidiCall<Request, Response> {
   readonly #call: Call;

@@ -4,12 +4,12 @@
  */
 import type { ClientHttp2Stream } from "node:http2";
 import { finished } from "node:stream";
-import { milliseconds as now } from "../../../base/time/monotonic.js";
-import { EtcdError } from "../cluster.js";
-import { Call, type CallOptions } from "./call.js";
-import type { Connection } from "./connection.js";
-import { decode, encode, type Method } from "./method.js";
-import { demandCompleteEnd, frame, Unframer } from "./request.js";
+import { milliseconds as now } from "../../../base/time/monotonic.ts";
+import { EtcdError } from "../cluster.ts";
+import { Call, type CallOptions } from "./call.ts";
+import type { Connection } from "./connection.ts";
+import { decode, encode, type Method } from "./method.ts";
+import { demandCompleteEnd, frame, Unframer } from "./request.ts";
 
 const blockBytes = 1 << 20;
 /** With so many blocks unread, flow control stops the server. */

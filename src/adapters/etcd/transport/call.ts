@@ -1,12 +1,12 @@
 /** The part that unary and streaming calls share: how a call starts, how it is cancelled, and its outcome. */
 import type { ClientHttp2Stream, IncomingHttpHeaders } from "node:http2";
-import { milliseconds as now } from "../../../base/time/monotonic.js";
-import { EtcdError, failureCodes } from "../cluster.js";
-import type { CallOptions } from "./call-options.js";
-import type { Connection } from "./connection.js";
-import { coded, deadlineError } from "./failure.js";
-import type { Session } from "./session.js";
-import { grpcStatus, statusIn, statusOfHttp, statusOfReset, timeoutHeader, type Status } from "./status.js";
+import { milliseconds as now } from "../../../base/time/monotonic.ts";
+import { EtcdError, failureCodes } from "../cluster.ts";
+import type { CallOptions } from "./call-options.ts";
+import type { Connection } from "./connection.ts";
+import { coded, deadlineError } from "./failure.ts";
+import type { Session } from "./session.ts";
+import { grpcStatus, statusIn, statusOfHttp, statusOfReset, timeoutHeader, type Status } from "./status.ts";
 
 export type { CallOptions };
 

@@ -2,14 +2,14 @@
  * The calls of one client, with its connection, the token of its user and its default deadline. It logs in, and repeats
  * a call only when etcd has refused its token. A status is first asked without a token, since a login needs a quorum.
  */
-import { EtcdError } from "../cluster.js";
-import { isStaleToken, refusalIn } from "../keys/error-names.js";
-import type { DeepPartial } from "../proto/rpc.js";
-import type { CallOptions } from "./call.js";
-import type { Connection } from "./connection.js";
-import { methodOf, type Definition, type Method } from "./method.js";
-import { serverStream, unary } from "./request.js";
-import { Tokens, type Ticket, type UserCredentials } from "./tokens.js";
+import { EtcdError } from "../cluster.ts";
+import { isStaleToken, refusalIn } from "../keys/error-names.ts";
+import type { DeepPartial } from "../proto/rpc.ts";
+import type { CallOptions } from "./call.ts";
+import type { Connection } from "./connection.ts";
+import { methodOf, type Definition, type Method } from "./method.ts";
+import { serverStream, unary } from "./request.ts";
+import { Tokens, type Ticket, type UserCredentials } from "./tokens.ts";
 
 export type { UserCredentials };
 

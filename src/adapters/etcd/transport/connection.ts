@@ -4,13 +4,13 @@ import type { Socket } from "node:net";
 import { isAbsolute } from "node:path";
 import { setImmediate as nextTurn, setTimeout as pause } from "node:timers/promises";
 import type { TLSSocket } from "node:tls";
-import { EtcdError, type Through } from "../cluster.js";
-import { parseAddress, type Address } from "./address.js";
-import { dial, mayDialAgain, readyEvent, type TlsMaterial } from "./dial.js";
-import { afterHandshake, closedEarly, connectFailure, deadlineError, notSent } from "./failure.js";
-import { IdentityTime } from "./identity-time.js";
-import { firstSession } from "./redial.js";
-import { defaultTimeoutMs, Session, windowBytes, type Timeouts } from "./session.js";
+import { EtcdError, type Through } from "../cluster.ts";
+import { parseAddress, type Address } from "./address.ts";
+import { dial, mayDialAgain, readyEvent, type TlsMaterial } from "./dial.ts";
+import { afterHandshake, closedEarly, connectFailure, deadlineError, notSent } from "./failure.ts";
+import { IdentityTime } from "./identity-time.ts";
+import { firstSession } from "./redial.ts";
+import { defaultTimeoutMs, Session, windowBytes, type Timeouts } from "./session.ts";
 
 export interface ConnectionOptions {
   /** Called for each new session, to use renewed certificates; undefined: no certificate, the system's CAs. */

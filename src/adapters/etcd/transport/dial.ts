@@ -3,11 +3,11 @@ import { X509Certificate } from "node:crypto";
 import { connect as connectTcp, type Socket } from "node:net";
 import { checkServerIdentity, connect as connectTls, createSecureContext, TLSSocket } from "node:tls";
 import type { DetailedPeerCertificate, PeerCertificate, SecureContext } from "node:tls";
-import { learnStandIns, withStandIns } from "../../../base/tls/stand-ins.js";
-import { chainsAsInGo } from "../../../base/tls/trust.js";
-import { dialTarget } from "../../../cluster-file/route.js";
-import type { Address } from "./address.js";
-import { isValidFor } from "../../../cluster-file/certificate-names.js";
+import { learnStandIns, withStandIns } from "../../../base/tls/stand-ins.ts";
+import { chainsAsInGo } from "../../../base/tls/trust.ts";
+import { dialTarget } from "../../../cluster-file/route.ts";
+import type { Address } from "./address.ts";
+import { isValidFor } from "../../../cluster-file/certificate-names.ts";
 
 /** PEM texts. Without `ca`, the system's CAs are trusted; without `cert` and `key`, no client certificate is sent. */
 export interface TlsMaterial {

@@ -1,7 +1,7 @@
 /** Converts errors of sockets and TLS to EtcdError, by their codes. */
 import { constants } from "node:os";
-import { EtcdError, type EtcdMessage } from "../cluster.js";
-import type { Address } from "./address.js";
+import { EtcdError, type EtcdMessage } from "../cluster.ts";
+import type { Address } from "./address.ts";
 
 interface CodedError {
   readonly code?: unknown;

@@ -4,11 +4,11 @@
  */
 import type { IncomingMessage } from "node:http";
 import type { Readable } from "node:stream";
-import { parseAddress } from "./address.js";
-import type { ConnectionOptions } from "./connection.js";
-import { dial, mayDialAgain } from "./dial.js";
-import { connectFailure } from "./failure.js";
-import type { KeptConnections } from "./kept-connections.js";
+import { parseAddress } from "./address.ts";
+import type { ConnectionOptions } from "./connection.ts";
+import { dial, mayDialAgain } from "./dial.ts";
+import { connectFailure } from "./failure.ts";
+import type { KeptConnections } from "./kept-connections.ts";
 
 /** A response with another status than 200. */
 export class HttpStatusError extends Error {

@@ -2,8 +2,8 @@
  * quorate's own certificate is read for each new connection, and may first be issued, or fetched from a node. A deadline
  * is for the member, so that time does not count against it.
  */
-import { milliseconds as now } from "../../../base/time/monotonic.js";
-import type { TlsMaterial } from "./dial.js";
+import { milliseconds as now } from "../../../base/time/monotonic.ts";
+import type { TlsMaterial } from "./dial.ts";
 
 /** The time that one connection has spent on loading the identity. */
 export class IdentityTime {

@@ -1,8 +1,8 @@
 /** RPCs as ts-proto's generic definitions describe them. */
 import { BinaryWriter } from "@bufbuild/protobuf/wire";
-import { EtcdError } from "../cluster.js";
-import type { DeepPartial } from "../proto/rpc.js";
-import { grpcStatus } from "./status.js";
+import { EtcdError } from "../cluster.ts";
+import type { DeepPartial } from "../proto/rpc.ts";
+import { grpcStatus } from "./status.ts";
 
 export interface Codec<T> {
   encode(message: T, writer?: BinaryWriter): { finish(): Uint8Array };

@@ -1,6 +1,6 @@
 /** A balancer gives each connection to another member, also to one that has just died or that hangs. */
-import { asEtcdError, type EtcdError } from "../cluster.js";
-import type { Session } from "./session.js";
+import { asEtcdError, type EtcdError } from "../cluster.ts";
+import type { Session } from "./session.ts";
 
 /** More than the members that a cluster of seven can lose, twice over. */
 const mostDials = 7;

@@ -1,10 +1,10 @@
 /** Sends one request and reads one response or a stream of responses. */
 import type { ClientHttp2Stream } from "node:http2";
-import { asEtcdError, EtcdError } from "../cluster.js";
-import { Call, type CallOptions } from "./call.js";
-import type { Connection } from "./connection.js";
-import { decode, encode, type Codec, type Method } from "./method.js";
-import { grpcStatus } from "./status.js";
+import { asEtcdError, EtcdError } from "../cluster.ts";
+import { Call, type CallOptions } from "./call.ts";
+import type { Connection } from "./connection.ts";
+import { decode, encode, type Codec, type Method } from "./method.ts";
+import { grpcStatus } from "./status.ts";
 
 /** @throws EtcdError. Never retries. */
 export async function unary<Request, Response>(

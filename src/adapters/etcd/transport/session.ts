@@ -1,9 +1,9 @@
 /** One HTTP/2 session to one endpoint. It carries calls and detects a server that no longer responds. */
 import type { ClientHttp2Session, ClientHttp2Stream } from "node:http2";
-import { milliseconds as now } from "../../../base/time/monotonic.js";
-import { EtcdError } from "../cluster.js";
-import type { Address } from "./address.js";
-import { lostConnection } from "./failure.js";
+import { milliseconds as now } from "../../../base/time/monotonic.ts";
+import { EtcdError } from "../cluster.ts";
+import type { Address } from "./address.ts";
+import { lostConnection } from "./failure.ts";
 
 /** Milliseconds. */
 export interface Timeouts {

@@ -1,16 +1,16 @@
 /** Exchanges a user's password for the token that calls to one endpoint carry. */
 import { setTimeout as pause } from "node:timers/promises";
-import { milliseconds as now } from "../../../base/time/monotonic.js";
-import { within } from "../../../base/time/within.js";
-import { asEtcdError, EtcdError, failureCodes } from "../cluster.js";
-import { etcdErrorName } from "../keys/error-names.js";
-import { AuthDefinition, AuthenticateRequest } from "../proto/rpc.js";
-import type { Connection } from "./connection.js";
-import { coded, notSent } from "./failure.js";
-import { methodOf } from "./method.js";
-import { unary } from "./request.js";
-import type { Session } from "./session.js";
-import { grpcStatus } from "./status.js";
+import { milliseconds as now } from "../../../base/time/monotonic.ts";
+import { within } from "../../../base/time/within.ts";
+import { asEtcdError, EtcdError, failureCodes } from "../cluster.ts";
+import { etcdErrorName } from "../keys/error-names.ts";
+import { AuthDefinition, AuthenticateRequest } from "../proto/rpc.ts";
+import type { Connection } from "./connection.ts";
+import { coded, notSent } from "./failure.ts";
+import { methodOf } from "./method.ts";
+import { unary } from "./request.ts";
+import type { Session } from "./session.ts";
+import { grpcStatus } from "./status.ts";
 
 export interface UserCredentials {
   readonly name: string;

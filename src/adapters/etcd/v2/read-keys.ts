@@ -1,8 +1,8 @@
 /** Lists the keys of the v2 API, which etcd serves by default up to 3.3, and then with `--enable-v2` up to 3.5. */
-import { within } from "../../../base/time/within.js";
-import type { UserLogin } from "../../../cluster-file/login.js";
-import { EtcdError, type V2Key } from "../cluster.js";
-import { httpGet, HttpStatusError, type GetOptions } from "../transport/http-get.js";
+import { within } from "../../../base/time/within.ts";
+import type { UserLogin } from "../../../cluster-file/login.ts";
+import { EtcdError, type V2Key } from "../cluster.ts";
+import { httpGet, HttpStatusError, type GetOptions } from "../transport/http-get.ts";
 
 /** As etcd sends it. The root has no key, and an empty value may be left out. */
 interface ListedNode {

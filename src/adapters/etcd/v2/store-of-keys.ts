@@ -1,7 +1,7 @@
 /** etcd 3.4 and 3.5 keep the v2 store in `member/snap/*.snap`. This makes one of a backup's keys. Pure. */
 import { posix } from "node:path";
-import type { V2Key } from "../cluster.js";
-import { withSkippedIndexes, type V2Node, type V2Store } from "../wal/v2-store.js";
+import type { V2Key } from "../cluster.ts";
+import { withSkippedIndexes, type V2Node, type V2Store } from "../wal/v2-store.ts";
 
 /** As Go encodes a node of server/etcdserver/api/v2store. A directory has children, even if they are none. */
 interface StoredNode extends V2Node {

@@ -3,9 +3,9 @@
  * transaction that it has refused for a read, such as one of a compacted revision, is then applied (etcd-io/etcd#18667).
  */
 import { BinaryWriter, WireType } from "@bufbuild/protobuf/wire";
-import { TxnRequest, type RequestOp } from "../proto/rpc.js";
-import { bytesAt, fieldsOf, numberAt, type Fields } from "./fields.js";
-import type { EntryContent } from "./write-log.js";
+import { TxnRequest, type RequestOp } from "../proto/rpc.ts";
+import { bytesAt, fieldsOf, numberAt, type Fields } from "./fields.ts";
+import type { EntryContent } from "./write-log.ts";
 
 const transactionField = 6;
 const headerField = 100;

@@ -1,9 +1,9 @@
 /** A record that a running etcd is to append to a WAL of one segment. A host's shell looks for it in the same way. */
 import { open, readdir, stat } from "node:fs/promises";
 import { join } from "node:path";
-import { messageOf } from "./fields.js";
-import { recordType } from "./frames.js";
-import { firstSegment } from "./write-log.js";
+import { messageOf } from "./fields.ts";
+import { recordType } from "./frames.ts";
+import { firstSegment } from "./write-log.ts";
 
 export interface AwaitedRecord {
   /** An extended regular expression for its bytes, each as two hexadecimal digits. */

@@ -1,6 +1,6 @@
 /** What is kept of a write-ahead log's entries, to compare it with another log and to name what only it has. */
 import { crc32 } from "node:zlib";
-import type { LogEntry } from "./raft-log.js";
+import type { LogEntry } from "./raft-log.ts";
 
 export interface EntryTrail {
   /** Index of the entry with the first digest. */

@@ -1,7 +1,7 @@
 /** The requests in a log entry that decide what becomes of keys (etcdserverpb.InternalRaftRequest). */
-import type { Grant } from "../../../cluster-file/grant.js";
-import { grantOf } from "../member-auth.js";
-import { Permission } from "../proto/auth.js";
+import type { Grant } from "../../../cluster-file/grant.ts";
+import { grantOf } from "../member-auth.ts";
+import { Permission } from "../proto/auth.ts";
 import {
   AlarmRequest,
   AlarmRequest_AlarmAction,
@@ -13,9 +13,9 @@ import {
   TxnRequest,
   type AlarmMember,
   type RequestOp,
-} from "../proto/rpc.js";
-import { bytesAt, fieldsOf, numberAt, type Fields } from "./fields.js";
-import type { LogEntry } from "./raft-log.js";
+} from "../proto/rpc.ts";
+import { bytesAt, fieldsOf, numberAt, type Fields } from "./fields.ts";
+import type { LogEntry } from "./raft-log.ts";
 
 /** A request without credentials has the user "" and the revision 0. */
 export interface Sender {

@@ -1,8 +1,8 @@
 /** Changes of the member list in a write-ahead log (raftpb.ConfChange). */
-import { jsonIn } from "../../../base/files/json.js";
-import type { ListedMember } from "../cluster.js";
-import { bytesAt, fieldsOf, numberAt } from "./fields.js";
-import { changeType, type LogEntry } from "./raft-log.js";
+import { jsonIn } from "../../../base/files/json.ts";
+import type { ListedMember } from "../cluster.ts";
+import { bytesAt, fieldsOf, numberAt } from "./fields.ts";
+import { changeType, type LogEntry } from "./raft-log.ts";
 
 /** @param json a member as etcd stores it, in its database and in its log @throws SyntaxError */
 export function storedMember(id: string, json: Uint8Array): ListedMember {

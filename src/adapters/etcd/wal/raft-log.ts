@@ -1,5 +1,5 @@
 /** What a member's write-ahead log says about its Raft state. */
-import type { EntryTrail } from "./entry-trail.js";
+import type { EntryTrail } from "./entry-trail.ts";
 
 export interface LogPosition {
   readonly term: bigint;

@@ -1,9 +1,9 @@
 /** A file `TERM-INDEX.snap`: Raft's members at one index, and the v2 store (server/etcdserver/api/snap). */
-import { crc32c } from "./crc32c.js";
-import { bytesAt, fieldsOf, messageOf, numberAt, numbersIn } from "./fields.js";
-import type { LogPosition } from "./raft-log.js";
+import { crc32c } from "./crc32c.ts";
+import { bytesAt, fieldsOf, messageOf, numberAt, numbersIn } from "./fields.ts";
+import type { LogPosition } from "./raft-log.ts";
 import { BinaryWriter, WireType } from "@bufbuild/protobuf/wire";
-import { emptyV2Store, v2StoreJson, withMembership, type Membership, type V2Store } from "./v2-store.js";
+import { emptyV2Store, v2StoreJson, withMembership, type Membership, type V2Store } from "./v2-store.ts";
 
 export interface RaftSnapshot extends LogPosition {
   /** Member IDs. */

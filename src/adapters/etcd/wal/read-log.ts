@@ -1,10 +1,10 @@
 /** Reads a write-ahead log as etcd does at its start, and checks every checksum (server/storage/wal ReadAll). */
-import { crc32c } from "./crc32c.js";
-import { emptyTrail, extendTrail } from "./entry-trail.js";
-import { bytesAt, fieldsOf, numberAt, type Fields } from "./fields.js";
-import { framesIn, isTorn, recordType } from "./frames.js";
-import type { LogEntry, LogPlace, LogPosition, RaftLog } from "./raft-log.js";
-import { storeChangedBy } from "./requests.js";
+import { crc32c } from "./crc32c.ts";
+import { emptyTrail, extendTrail } from "./entry-trail.ts";
+import { bytesAt, fieldsOf, numberAt, type Fields } from "./fields.ts";
+import { framesIn, isTorn, recordType } from "./frames.ts";
+import type { LogEntry, LogPlace, LogPosition, RaftLog } from "./raft-log.ts";
+import { storeChangedBy } from "./requests.ts";
 
 /** The segments among the names in a folder, oldest first. */
 export const segmentsAmong = (names: readonly string[]): string[] =>

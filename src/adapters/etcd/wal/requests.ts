@@ -1,7 +1,7 @@
 /** Describes the request in a log entry (etcdserverpb.InternalRaftRequest). Values and passwords are left out. */
-import { DeleteRangeRequest, PutRequest, TxnRequest } from "../proto/rpc.js";
-import { bytesAt, fieldsOf } from "./fields.js";
-import type { LogEntry } from "./raft-log.js";
+import { DeleteRangeRequest, PutRequest, TxnRequest } from "../proto/rpc.ts";
+import { bytesAt, fieldsOf } from "./fields.ts";
+import type { LogEntry } from "./raft-log.ts";
 
 export interface LoggedRequest {
   readonly index: bigint;

@@ -1,7 +1,7 @@
 /** What a member has of the v2 API, as etcd 3.6 sees it (server/etcdserver/api/membership, IsMetaStoreOnly). */
-import { bytesAt, fieldsOf, numberAt } from "./fields.js";
-import type { LogEntry } from "./raft-log.js";
-import type { V2Node, V2Store } from "./v2-store.js";
+import { bytesAt, fieldsOf, numberAt } from "./fields.ts";
+import type { LogEntry } from "./raft-log.ts";
+import type { V2Node, V2Store } from "./v2-store.ts";
 
 /** Names without values, each list sorted. */
 export interface V2Content {

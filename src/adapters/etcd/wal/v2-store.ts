@@ -2,8 +2,8 @@
  * The v2 store as a Raft snapshot has it (server/etcdserver/api/v2store). The folder /0 has the members, which etcd 3.4
  * and 3.5 read from there. /1 has the keys of the v2 API, and /2 its users.
  */
-import type { ListedMember } from "../cluster.js";
-import { storedMember } from "./member-changes.js";
+import type { ListedMember } from "../cluster.ts";
+import { storedMember } from "./member-changes.ts";
 
 export interface V2Node {
   readonly Path: string;

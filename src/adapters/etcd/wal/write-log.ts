@@ -1,10 +1,10 @@
 /** Writes a new write-ahead log of one segment (server/storage/wal Create, SaveSnapshot and Save). */
-import type { WalIdentity } from "../wal-identity.js";
-import { crc32c } from "./crc32c.js";
-import { messageOf } from "./fields.js";
-import { framed, recordType } from "./frames.js";
-import type { LogEntry, LogPosition } from "./raft-log.js";
-import { confStateOf, sixteenDigits, type RaftSnapshot } from "./raft-snapshot.js";
+import type { WalIdentity } from "../wal-identity.ts";
+import { crc32c } from "./crc32c.ts";
+import { messageOf } from "./fields.ts";
+import { framed, recordType } from "./frames.ts";
+import type { LogEntry, LogPosition } from "./raft-log.ts";
+import { confStateOf, sixteenDigits, type RaftSnapshot } from "./raft-snapshot.ts";
 
 export const firstSegment = `${sixteenDigits(0n)}-${sixteenDigits(0n)}.wal`;
 

@@ -1,8 +1,8 @@
 /** The commands for the actions of actions.ts. */
-import type { Command } from "../commands/command.js";
-import { quote, quotePath } from "../quote.js";
-import { shellScript } from "../shell-script.js";
-import type { CertificateAction, PemFile } from "./actions.js";
+import type { Command } from "../commands/command.ts";
+import { quote, quotePath } from "../quote.ts";
+import { shellScript } from "../shell-script.ts";
+import type { CertificateAction, PemFile } from "./actions.ts";
 
 export function certificateCommand(action: CertificateAction): Command {
   switch (action.do) {

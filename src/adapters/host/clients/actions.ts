@@ -1,7 +1,7 @@
 /** What is done on the host of a listed client. Types only. All need root. */
-import type { ListedClient } from "../../../cluster-file/clients/listed-client.js";
-import type { OwnedPath } from "../host.js";
-import type { ApiServerFact } from "../node.js";
+import type { ListedClient } from "../../../cluster-file/clients/listed-client.ts";
+import type { OwnedPath } from "../host.ts";
+import type { ApiServerFact } from "../node.ts";
 
 /** How a client runs on its host. Its arguments may have secrets, so this value is never kept. */
 export interface ClientProcess {

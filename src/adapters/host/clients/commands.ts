@@ -1,16 +1,16 @@
 /** The commands for the actions of actions.ts. */
-import type { Command } from "../commands/command.js";
-import { quote, quoteOptionalPath, quotePath, quoteUnit } from "../quote.js";
+import type { Command } from "../commands/command.ts";
+import { quote, quoteOptionalPath, quotePath, quoteUnit } from "../quote.ts";
 import { randomBytes } from "node:crypto";
-import { programOf, type ListedClient } from "../../../cluster-file/clients/listed-client.js";
-import { kubeadmPaths } from "../../../cluster-file/kubeadm.js";
-import { Sections, sectionsOf } from "../observe/observe-sections.js";
-import { controlPlaneControls } from "../places/static-pod/controls.js";
-import { controlPlaneArguments } from "../places/static-pod/manifests.js";
-import { textOfCall } from "../script-call.js";
-import { shellScript, type Argument } from "../shell-script.js";
-import type { ClientAction } from "./actions.js";
-import { addressesIn, clientFilesIn, clientProcessIn, endpointAnswersIn } from "./parse.js";
+import { programOf, type ListedClient } from "../../../cluster-file/clients/listed-client.ts";
+import { kubeadmPaths } from "../../../cluster-file/kubeadm.ts";
+import { Sections, sectionsOf } from "../observe/observe-sections.ts";
+import { controlPlaneControls } from "../places/static-pod/controls.ts";
+import { controlPlaneArguments } from "../places/static-pod/manifests.ts";
+import { textOfCall } from "../script-call.ts";
+import { shellScript, type Argument } from "../shell-script.ts";
+import type { ClientAction } from "./actions.ts";
+import { addressesIn, clientFilesIn, clientProcessIn, endpointAnswersIn } from "./parse.ts";
 
 const script = (name: string, ...args: readonly Argument[]): string => shellScript(`host/clients/${name}.sh`, args);
 

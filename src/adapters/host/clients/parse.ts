@@ -1,8 +1,8 @@
 /** Reads what the observing scripts print about a client. Pure; accepts any output. */
-import { isApiServer, type ListedClient } from "../../../cluster-file/clients/listed-client.js";
-import type { ApiServerFact } from "../node.js";
-import { Sections, fieldsOf, type Section } from "../observe/observe-sections.js";
-import { apiServerIn, controlPlaneIn } from "../places/static-pod/observe.js";
+import { isApiServer, type ListedClient } from "../../../cluster-file/clients/listed-client.ts";
+import type { ApiServerFact } from "../node.ts";
+import { Sections, fieldsOf, type Section } from "../observe/observe-sections.ts";
+import { apiServerIn, controlPlaneIn } from "../places/static-pod/observe.ts";
 import type {
   ClientFile,
   ClientProcess,
@@ -12,7 +12,7 @@ import type {
   HostText,
   RunningClient,
   UnitRequirement,
-} from "./actions.js";
+} from "./actions.ts";
 
 export const clientProcessIn = (sections: Sections, client: ListedClient): ClientProcess =>
   client.unit === undefined ? podIn(sections) : unitIn(sections, client);

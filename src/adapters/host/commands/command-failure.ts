@@ -1,7 +1,7 @@
 /** Turns a failed command or a lost shell into one error that includes the message from the host. */
-import { QuorateError, type ErrorCode } from "../../../base/errors/errors.js";
-import { scriptStatus, type Command } from "./command.js";
-import type { Answer, Ending } from "../shell.js";
+import { QuorateError, type ErrorCode } from "../../../base/errors/errors.ts";
+import { scriptStatus, type Command } from "./command.ts";
+import type { Answer, Ending } from "../shell.ts";
 
 /** System errors that programs report as text; scripts run in the C locale, so the text is always the same. */
 const systemErrors: readonly (readonly [RegExp, ErrorCode, string])[] = [

@@ -1,4 +1,4 @@
-import type { Payload } from "../payload.js";
+import type { Payload } from "../payload.ts";
 
 /** A script to run on a host, as one frame of the shell loop. */
 export interface Command {

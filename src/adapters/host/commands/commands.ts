@@ -1,6 +1,6 @@
 /** Turns host actions into commands. Pure; values reach a script only through quote.ts. */
 import { posix } from "node:path";
-import type { Command } from "./command.js";
+import type { Command } from "./command.ts";
 import {
   copyFolder,
   listFiles,
@@ -10,8 +10,8 @@ import {
   settleCopy,
   stageCopy,
   unpackPrograms,
-} from "./data-commands.js";
-import type { HostAction } from "../host.js";
+} from "./data-commands.ts";
+import type { HostAction } from "../host.ts";
 import {
   appendText,
   keepUnit,
@@ -26,25 +26,25 @@ import {
   sealRelease,
   swapLink,
   syncFolders,
-} from "./file-commands.js";
-import { certificateCommand } from "../certificates/commands.js";
-import { findEtcd, readLogs, readStarts, sample } from "../examine/examine-commands.js";
-import { measureDisk, measureRoundTrips } from "../examine/measure-commands.js";
-import { faultCommand } from "../faults/commands.js";
-import { kubeadmCommand } from "../kubeadm/commands.js";
-import { lease, readLease } from "./lease-command.js";
-import { receiveChanges, receiveFile } from "../receive-file.js";
-import { exchangeData, returnData, tryExchange } from "./restore-commands.js";
-import { findFirewall, holdPort, probeRoutes, releasePort, resolveNames } from "./route-commands.js";
-import { makeKey } from "./key-command.js";
-import { ownData, ownSets } from "./owner-command.js";
-import { makeUser } from "./user-command.js";
-import { checkV2Store } from "./v2-commands.js";
-import { supervisorCommand, type SupervisedMember } from "./supervisor-commands.js";
-import { supervisorOf } from "../places/supervisors.js";
-import { invariant } from "../../../base/errors/errors.js";
-import { clientCommand } from "../clients/commands.js";
-import { workCopyCommand } from "../work-copy/commands.js";
+} from "./file-commands.ts";
+import { certificateCommand } from "../certificates/commands.ts";
+import { findEtcd, readLogs, readStarts, sample } from "../examine/examine-commands.ts";
+import { measureDisk, measureRoundTrips } from "../examine/measure-commands.ts";
+import { faultCommand } from "../faults/commands.ts";
+import { kubeadmCommand } from "../kubeadm/commands.ts";
+import { lease, readLease } from "./lease-command.ts";
+import { receiveChanges, receiveFile } from "../receive-file.ts";
+import { exchangeData, returnData, tryExchange } from "./restore-commands.ts";
+import { findFirewall, holdPort, probeRoutes, releasePort, resolveNames } from "./route-commands.ts";
+import { makeKey } from "./key-command.ts";
+import { ownData, ownSets } from "./owner-command.ts";
+import { makeUser } from "./user-command.ts";
+import { checkV2Store } from "./v2-commands.ts";
+import { supervisorCommand, type SupervisedMember } from "./supervisor-commands.ts";
+import { supervisorOf } from "../places/supervisors.ts";
+import { invariant } from "../../../base/errors/errors.ts";
+import { clientCommand } from "../clients/commands.ts";
+import { workCopyCommand } from "../work-copy/commands.ts";
 
 /** The host that the commands are for. */
 export interface CommandTarget extends Partial<SupervisedMember> {

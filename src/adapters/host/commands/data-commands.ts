@@ -1,8 +1,8 @@
 /** Commands that read, copy and change a member's data. The service user owns it, so no link in it is followed. */
-import type { Command } from "./command.js";
-import type { HostAction } from "../host.js";
-import { quote, quoteOwnPath, quotePath } from "../quote.js";
-import { shellScript } from "../shell-script.js";
+import type { Command } from "./command.ts";
+import type { HostAction } from "../host.ts";
+import { quote, quoteOwnPath, quotePath } from "../quote.ts";
+import { shellScript } from "../shell-script.ts";
 
 type Action<K extends HostAction["do"]> = Extract<HostAction, { do: K }>;
 

@@ -1,7 +1,7 @@
 /** Commands that change files. Every replacement renames a complete, verified, synced file from a private folder. */
 import { posix } from "node:path";
-import type { Command } from "./command.js";
-import type { HostAction, RecordContent } from "../host.js";
+import type { Command } from "./command.ts";
+import type { HostAction, RecordContent } from "../host.ts";
 import {
   quote,
   quoteMode,
@@ -10,8 +10,8 @@ import {
   quoteOwnPath,
   quotePath,
   quoteProtectedFolders,
-} from "../quote.js";
-import { shellScript } from "../shell-script.js";
+} from "../quote.ts";
+import { shellScript } from "../shell-script.ts";
 
 type Action<K extends HostAction["do"]> = Extract<HostAction, { do: K }>;
 

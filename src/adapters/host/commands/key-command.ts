@@ -1,9 +1,9 @@
 /** The command that creates a private key on the host, and a certificate request for it. */
-import { QuorateError } from "../../../base/errors/errors.js";
-import type { HostAction } from "../action.js";
-import type { Command } from "./command.js";
-import { quote, quoteOwnership, quotePath } from "../quote.js";
-import { shellScript } from "../shell-script.js";
+import { QuorateError } from "../../../base/errors/errors.ts";
+import type { HostAction } from "../action.ts";
+import type { Command } from "./command.ts";
+import { quote, quoteOwnership, quotePath } from "../quote.ts";
+import { shellScript } from "../shell-script.ts";
 
 /** Options of `openssl genpkey`. */
 const recipes: Readonly<Record<string, string>> = {

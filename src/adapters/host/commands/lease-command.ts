@@ -1,9 +1,9 @@
 /** The lease of `quorate serve`. */
-import type { Command } from "./command.js";
-import type { HostAction } from "../host.js";
-import { parseHolder } from "../observe/observe-parse.js";
-import { quote, quotePath } from "../quote.js";
-import { shellScript } from "../shell-script.js";
+import type { Command } from "./command.ts";
+import type { HostAction } from "../host.ts";
+import { parseHolder } from "../observe/observe-parse.ts";
+import { quote, quotePath } from "../quote.ts";
+import { shellScript } from "../shell-script.ts";
 
 export function lease({ state, holder, seconds, answer }: Extract<HostAction, { do: "lease" }>): Command {
   return {

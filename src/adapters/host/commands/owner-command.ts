@@ -1,8 +1,8 @@
-import type { HostAction } from "../action.js";
-import { quoteAccount, quoteOwnership, quoteOwnPath } from "../quote.js";
-import { shellScript } from "../shell-script.js";
-import type { Command } from "./command.js";
-import { quoteEntries } from "./restore-commands.js";
+import type { HostAction } from "../action.ts";
+import { quoteAccount, quoteOwnership, quoteOwnPath } from "../quote.ts";
+import { shellScript } from "../shell-script.ts";
+import type { Command } from "./command.ts";
+import { quoteEntries } from "./restore-commands.ts";
 
 export function ownData(action: Extract<HostAction, { do: "own-data" | "try-own-data" }>): Command {
   const { path, user } = action;

@@ -1,9 +1,9 @@
 /** Commands that exchange a member's data for the restored data beside it. */
 import { posix } from "node:path";
-import type { DataDirectory, HostAction } from "../action.js";
-import type { Command } from "./command.js";
-import { quote, quoteOptionalPath, quoteOwnership, quoteOwnPath, quotePath } from "../quote.js";
-import { shellScript } from "../shell-script.js";
+import type { DataDirectory, HostAction } from "../action.ts";
+import type { Command } from "./command.ts";
+import { quote, quoteOptionalPath, quoteOwnership, quoteOwnPath, quotePath } from "../quote.ts";
+import { shellScript } from "../shell-script.ts";
 
 export function exchangeData(action: Extract<HostAction, { do: "exchange-data" }>): Command {
   const { path, staged, aside } = action;

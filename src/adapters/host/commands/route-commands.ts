@@ -1,8 +1,8 @@
 /** Commands that show how a host reaches others. They change nothing. */
-import type { Firewall, HostAction, Route } from "../action.js";
-import type { Command } from "./command.js";
-import { quote } from "../quote.js";
-import { shellScript } from "../shell-script.js";
+import type { Firewall, HostAction, Route } from "../action.ts";
+import type { Command } from "./command.ts";
+import { quote } from "../quote.ts";
+import { shellScript } from "../shell-script.ts";
 
 export function probeRoutes({ targets, connects, answer }: Extract<HostAction, { do: "probe-routes" }>): Command {
   const places = targets.flatMap(({ address, port }) => [quote(address), port]);

@@ -1,9 +1,9 @@
 /** Turns the actions that concern a member's supervisor into commands. */
-import type { HostAction, HostQuestion } from "../host.js";
-import { textOfCall } from "../script-call.js";
-import { timeoutAfter, type ActionOf, type Control, type TrialLimits } from "../places/controls.js";
-import { supervisorOf } from "../places/supervisors.js";
-import type { Command } from "./command.js";
+import type { HostAction, HostQuestion } from "../host.ts";
+import { textOfCall } from "../script-call.ts";
+import { timeoutAfter, type ActionOf, type Control, type TrialLimits } from "../places/controls.ts";
+import { supervisorOf } from "../places/supervisors.ts";
+import type { Command } from "./command.ts";
 
 /** The member of a host, as far as its supervisor needs to know it. */
 export interface SupervisedMember {

@@ -1,8 +1,8 @@
 /** The command that creates the account of etcd. */
-import type { HostAction } from "../action.js";
-import type { Command } from "./command.js";
-import { quoteAccount, quotePath } from "../quote.js";
-import { shellScript } from "../shell-script.js";
+import type { HostAction } from "../action.ts";
+import type { Command } from "./command.ts";
+import { quoteAccount, quotePath } from "../quote.ts";
+import { shellScript } from "../shell-script.ts";
 
 export const makeUser = ({ name, group, home }: Extract<HostAction, { do: "make-user" }>): Command => ({
   intent: `make the user ${name}`,

@@ -1,9 +1,9 @@
 /** Commands for the keys of the v2 API in a member's data. */
 import { posix } from "node:path";
-import type { HostAction } from "../action.js";
-import type { Command } from "./command.js";
-import { quotePath } from "../quote.js";
-import { shellScript } from "../shell-script.js";
+import type { HostAction } from "../action.ts";
+import type { Command } from "./command.ts";
+import { quotePath } from "../quote.ts";
+import { shellScript } from "../shell-script.ts";
 
 export function checkV2Store(action: Extract<HostAction, { do: "check-v2-store" }>): Command {
   const { etcdutl, data, state, answer } = action;

@@ -1,5 +1,5 @@
 /** The actions with which `doctor` examines a host, and their answers. They leave nothing behind. Types only. */
-import type { EtcdStart } from "../host.js";
+import type { EtcdStart } from "../host.ts";
 
 export type ExamineAction =
   /** Read the kernel's counters once. Two such samples give rates. */

@@ -1,14 +1,14 @@
 /** Commands that examine a host. They change nothing. */
 import { randomBytes } from "node:crypto";
-import type { Command } from "../commands/command.js";
-import { Sections, sectionsOf } from "../observe/observe-sections.js";
-import { quote, quoteOptionalPath, quotePath, quoteUnit } from "../quote.js";
-import { shellScript, type Argument } from "../shell-script.js";
-import type { ActionOf } from "../places/controls.js";
-import type { LogSource } from "./examination.js";
-import { logBytes, logsIn, startsIn } from "./parse-logs.js";
-import { runnersIn } from "./parse-runners.js";
-import { sampleIn } from "./parse-sample.js";
+import type { Command } from "../commands/command.ts";
+import { Sections, sectionsOf } from "../observe/observe-sections.ts";
+import { quote, quoteOptionalPath, quotePath, quoteUnit } from "../quote.ts";
+import { shellScript, type Argument } from "../shell-script.ts";
+import type { ActionOf } from "../places/controls.ts";
+import type { LogSource } from "./examination.ts";
+import { logBytes, logsIn, startsIn } from "./parse-logs.ts";
+import { runnersIn } from "./parse-runners.ts";
+import { sampleIn } from "./parse-sample.ts";
 
 export function sample({ pid = 0, paths, watched = [], answer }: ActionOf<"sample">): Command {
   const args = [pid, ...watched.map(quotePath)];

@@ -1,10 +1,10 @@
 /** Commands that measure a host's disk and network. */
-import type { Command } from "../commands/command.js";
-import type { Sections } from "../observe/observe-sections.js";
-import { quote, quotePath } from "../quote.js";
-import type { ActionOf } from "../places/controls.js";
-import type { DiskTimes, RoundTrips } from "./examination.js";
-import { inSections } from "./examine-commands.js";
+import type { Command } from "../commands/command.ts";
+import type { Sections } from "../observe/observe-sections.ts";
+import { quote, quotePath } from "../quote.ts";
+import type { ActionOf } from "../places/controls.ts";
+import type { DiskTimes, RoundTrips } from "./examination.ts";
+import { inSections } from "./examine-commands.ts";
 
 export function measureDisk({ path, writes, bytes, seconds, answer }: ActionOf<"measure-disk">): Command {
   const args = [quotePath(path), writes, bytes, seconds];

@@ -1,7 +1,7 @@
 /** Parses the files of control groups (the kernel's admin-guide/cgroup-v1 and cgroup-v2). Pure; accepts any input. */
 import { posix } from "node:path";
-import type { GroupSample } from "./examination.js";
-import { numberAfter, numberIn, type KernelFiles } from "./kernel-files.js";
+import type { GroupSample } from "./examination.ts";
+import { numberAfter, numberIn, type KernelFiles } from "./kernel-files.ts";
 
 /** Version 1 reports no limit as the largest multiple of the page size. */
 const noMemoryLimit = 2 ** 62;

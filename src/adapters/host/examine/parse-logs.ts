@@ -1,6 +1,6 @@
 /** Parses the output of read-logs.sh. Pure; accepts any input. */
-import { fieldsOf, type Sections } from "../observe/observe-sections.js";
-import type { HostLine, HostLogs, LogPart } from "./examination.js";
+import { fieldsOf, type Sections } from "../observe/observe-sections.ts";
+import type { HostLine, HostLogs, LogPart } from "./examination.ts";
 
 /** A host's whole answer may have 8 MiB. */
 export const logBytes = 6_291_456;

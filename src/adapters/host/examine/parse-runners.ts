@@ -1,8 +1,8 @@
 /** Parses the output of find-etcd.sh. Pure; accepts any input. */
-import { jsonIn } from "../../../base/files/json.js";
-import { fieldsOf, type Sections } from "../observe/observe-sections.js";
-import type { ContainerFact, EtcdRunners } from "./examination.js";
-import { runsEtcd } from "../../../cluster-file/runs-etcd.js";
+import { jsonIn } from "../../../base/files/json.ts";
+import { fieldsOf, type Sections } from "../observe/observe-sections.ts";
+import type { ContainerFact, EtcdRunners } from "./examination.ts";
+import { runsEtcd } from "../../../cluster-file/runs-etcd.ts";
 import {
   hasHostNetwork,
   isComplete,
@@ -11,7 +11,7 @@ import {
   ownAddressOf,
   publishedPorts,
   type Inspected,
-} from "../places/container/engine/inspected.js";
+} from "../places/container/engine/inspected.ts";
 
 export function runnersIn(sections: Sections): EtcdRunners {
   const listed = (name: string): unknown[] => sections.all(name).flatMap(({ body }) => listIn(body));

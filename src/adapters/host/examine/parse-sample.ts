@@ -1,11 +1,11 @@
 /** Parses the output of sample.sh; proc(5) describes the fields. Pure; accepts any input. */
 import { posix } from "node:path";
-import { mountsAbove, mountsIn } from "../observe/mount-info.js";
-import type { Sections } from "../observe/observe-sections.js";
-import { runningStart } from "../places/systemd/foreign-start.js";
-import type { CpuSample, DeviceSample, FileChange, HostSample, ProcessSample } from "./examination.js";
-import { kernelFilesIn, numberAfter, numberIn, type KernelFiles } from "./kernel-files.js";
-import { groupsIn } from "./parse-groups.js";
+import { mountsAbove, mountsIn } from "../observe/mount-info.ts";
+import type { Sections } from "../observe/observe-sections.ts";
+import { runningStart } from "../places/systemd/foreign-start.ts";
+import type { CpuSample, DeviceSample, FileChange, HostSample, ProcessSample } from "./examination.ts";
+import { kernelFilesIn, numberAfter, numberIn, type KernelFiles } from "./kernel-files.ts";
+import { groupsIn } from "./parse-groups.ts";
 
 /** USER_HZ is 100 on every architecture that etcd runs on. */
 const msPerTick = 10;

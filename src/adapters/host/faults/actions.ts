@@ -3,7 +3,7 @@
  * host has the undo of a fault before the fault, in a process that outlasts the connection. For a container, that is a
  * privileged helper.
  */
-import type { HostAction } from "../action.js";
+import type { HostAction } from "../action.ts";
 
 export interface PeerAddress {
   /** An IP address or a name. undefined: every address. */

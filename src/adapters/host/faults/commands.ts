@@ -1,12 +1,12 @@
 /** Turns the actions of drills into commands. Pure. */
 import { randomBytes } from "node:crypto";
 import { posix } from "node:path";
-import { QuorateError } from "../../../base/errors/errors.js";
-import type { HostAction } from "../action.js";
-import type { Command } from "../commands/command.js";
-import { quote, quoteOwnPath, quotePath } from "../quote.js";
-import { scriptText, shellScript, type Argument } from "../shell-script.js";
-import type { FaultAction, PeerAddress, PeerTraffic } from "./actions.js";
+import { QuorateError } from "../../../base/errors/errors.ts";
+import type { HostAction } from "../action.ts";
+import type { Command } from "../commands/command.ts";
+import { quote, quoteOwnPath, quotePath } from "../quote.ts";
+import { scriptText, shellScript, type Argument } from "../shell-script.ts";
+import type { FaultAction, PeerAddress, PeerTraffic } from "./actions.ts";
 
 export interface FaultSite {
   /** quorate's own directory on the host. */

@@ -1,11 +1,11 @@
 /** The commands for the actions of actions.ts. */
 import { posix } from "node:path";
-import { sha256Of } from "../../../base/files/digest.js";
-import type { Command } from "../commands/command.js";
-import { quote, quoteMode, quoteOwnPath, quotePath } from "../quote.js";
-import { shellScript, type Argument } from "../shell-script.js";
-import { stoppedManifest } from "../places/static-pod/manifests.js";
-import type { FoundFile, KubeadmAction, NodePrograms } from "./actions.js";
+import { sha256Of } from "../../../base/files/digest.ts";
+import type { Command } from "../commands/command.ts";
+import { quote, quoteMode, quoteOwnPath, quotePath } from "../quote.ts";
+import { shellScript, type Argument } from "../shell-script.ts";
+import { stoppedManifest } from "../places/static-pod/manifests.ts";
+import type { FoundFile, KubeadmAction, NodePrograms } from "./actions.ts";
 
 const script = (name: string, ...args: readonly Argument[]): string => shellScript(`host/kubeadm/${name}.sh`, args);
 

@@ -1,10 +1,10 @@
 /** Finds who else claims a member's place: processes that have its database open, static pods, other clusters. */
 import { posix } from "node:path";
-import { stateRoot } from "../../../cluster-file/state-root.js";
-import type { DataUser, HostQuestion, Reachable } from "../host.js";
-import type { Sections } from "./observe-sections.js";
-import { quote, quotePath } from "../quote.js";
-import type { ScriptCall } from "../places/controls.js";
+import { stateRoot } from "../../../cluster-file/state-root.ts";
+import type { DataUser, HostQuestion, Reachable } from "../host.ts";
+import type { Sections } from "./observe-sections.ts";
+import { quote, quotePath } from "../quote.ts";
+import type { ScriptCall } from "../places/controls.ts";
 
 export const dataUsersScript = ({ data }: HostQuestion): ScriptCall => ({
   file: "host/observe/scripts/data-users.sh",

@@ -1,6 +1,6 @@
 /** Parses the output of contents.sh. Pure; accepts any input. */
-import type { DirectoryContent } from "../host.js";
-import type { Sections } from "./observe-sections.js";
+import type { DirectoryContent } from "../host.ts";
+import type { Sections } from "./observe-sections.ts";
 
 export function contentsIn(sections: Sections, paths: readonly string[]): Record<string, DirectoryContent> {
   const sizes = sections.perPath("sizes", paths);

@@ -1,8 +1,8 @@
 /** Parses the output of stat and the mounts. Pure; accepts any input. */
 import { posix } from "node:path";
-import type { DiskFact, PathStat } from "../host.js";
-import { diskPointOf, mountsAbove, mountsIn } from "./mount-info.js";
-import type { Sections } from "./observe-sections.js";
+import type { DiskFact, PathStat } from "../host.ts";
+import { diskPointOf, mountsAbove, mountsIn } from "./mount-info.ts";
+import type { Sections } from "./observe-sections.ts";
 
 const kinds: Readonly<Record<number, PathStat["kind"]>> = { 0o100000: "file", 0o040000: "dir", 0o120000: "link" };
 

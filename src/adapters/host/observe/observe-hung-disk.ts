@@ -1,6 +1,6 @@
 /** Parses the output of hung-disk.sh. Pure; accepts any output. */
-import type { Reachable } from "../host.js";
-import { fieldsOf, type Sections } from "./observe-sections.js";
+import type { Reachable } from "../host.ts";
+import { fieldsOf, type Sections } from "./observe-sections.ts";
 
 /** Where a write waits for a frozen file system, in newer kernels and in older ones. */
 const ofFreeze = /^(percpu_rwsem_wait|__sb_start_write)/;

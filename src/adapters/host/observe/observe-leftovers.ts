@@ -2,10 +2,10 @@
  * Finds what may be left besides the paths in a question: releases of any version, folders that were moved aside, and
  * other units and processes that start etcd from the same binaries folder.
  */
-import type { BinaryUser, HostQuestion } from "../host.js";
-import type { Sections } from "./observe-sections.js";
-import { quoteOptionalPath, quotePath } from "../quote.js";
-import { shellScript } from "../shell-script.js";
+import type { BinaryUser, HostQuestion } from "../host.ts";
+import type { Sections } from "./observe-sections.ts";
+import { quoteOptionalPath, quotePath } from "../quote.ts";
+import { shellScript } from "../shell-script.ts";
 
 export function leftoversScript({ binaries, data, wal, folders = [data], service }: HostQuestion): string[] {
   const places = new Set(wal === undefined ? folders : [...folders, wal]);

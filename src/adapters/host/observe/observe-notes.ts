@@ -1,7 +1,7 @@
 /** Parses the output of notes.sh. */
 import { posix } from "node:path";
-import type { BesideData } from "../in-place.js";
-import type { Sections } from "./observe-sections.js";
+import type { BesideData } from "../in-place.ts";
+import type { Sections } from "./observe-sections.ts";
 
 const mostNames = 200;
 

@@ -2,13 +2,13 @@
  * Observes all processes of a program and their units, also those that quorate did not start; `adopt` is based on this.
  * Only the program's own variables (ETCD_…) and those of Go leave the host, and of PEM files only certificates.
  */
-import { QuorateError } from "../../../base/errors/errors.js";
-import type { HostQuestion, ProcessFact, Reachable, UnitFact } from "../host.js";
-import { quote, quoteAccount, quotePath } from "../quote.js";
-import { shellScript } from "../shell-script.js";
-import { isHold } from "../places/systemd/hold.js";
-import { fieldsOf, Sections, type Section } from "./observe-sections.js";
-import { systemdIn } from "./observe-systemd.js";
+import { QuorateError } from "../../../base/errors/errors.ts";
+import type { HostQuestion, ProcessFact, Reachable, UnitFact } from "../host.ts";
+import { quote, quoteAccount, quotePath } from "../quote.ts";
+import { shellScript } from "../shell-script.ts";
+import { isHold } from "../places/systemd/hold.ts";
+import { fieldsOf, Sections, type Section } from "./observe-sections.ts";
+import { systemdIn } from "./observe-systemd.ts";
 
 /** @throws QuorateError E_HOST_VALUE when `program` is not the name of a program */
 export function processesScript({ program }: HostQuestion): string[] {

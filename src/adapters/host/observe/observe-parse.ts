@@ -1,20 +1,20 @@
 /** Parses the output of the observe script. */
-import { QuorateError } from "../../../base/errors/errors.js";
-import { jsonIn } from "../../../base/files/json.js";
-import type { DataFact, HostQuestion, LockHolder, Reachable } from "../host.js";
-import { judgeRelease } from "../manifest.js";
-import { claimsIn } from "./observe-claims.js";
-import { contentsIn } from "./observe-contents.js";
-import { disksOf, statsOf } from "./observe-disk.js";
-import { binaryUsersOf } from "./observe-leftovers.js";
-import { addressesOf, listenersOf } from "./observe-network.js";
-import { besideDataIn } from "./observe-notes.js";
-import { diskPaths, statPaths } from "./observe-script.js";
-import { fieldsOf, Sections, sectionsOf } from "./observe-sections.js";
-import { hungDiskIn } from "./observe-hung-disk.js";
-import { systemdIn } from "./observe-systemd.js";
-import { binaryVersionIn, processesIn, unitsOf } from "./observe-other-etcds.js";
-import { supervisorOf } from "../places/supervisors.js";
+import { QuorateError } from "../../../base/errors/errors.ts";
+import { jsonIn } from "../../../base/files/json.ts";
+import type { DataFact, HostQuestion, LockHolder, Reachable } from "../host.ts";
+import { judgeRelease } from "../manifest.ts";
+import { claimsIn } from "./observe-claims.ts";
+import { contentsIn } from "./observe-contents.ts";
+import { disksOf, statsOf } from "./observe-disk.ts";
+import { binaryUsersOf } from "./observe-leftovers.ts";
+import { addressesOf, listenersOf } from "./observe-network.ts";
+import { besideDataIn } from "./observe-notes.ts";
+import { diskPaths, statPaths } from "./observe-script.ts";
+import { fieldsOf, Sections, sectionsOf } from "./observe-sections.ts";
+import { hungDiskIn } from "./observe-hung-disk.ts";
+import { systemdIn } from "./observe-systemd.ts";
+import { binaryVersionIn, processesIn, unitsOf } from "./observe-other-etcds.ts";
+import { supervisorOf } from "../places/supervisors.ts";
 
 /** Reads cluster and member ID from the first bytes of a write-ahead log; undefined when the bytes are not from one. */
 export type ReadIdentity = (bytes: Uint8Array) => { readonly clusterId: string; readonly memberId: string } | undefined;

@@ -1,8 +1,8 @@
 /** What every supervisor observes in the same way: a member's process and the end of its log. Pure; accepts any input. */
 import { posix } from "node:path";
-import type { HostQuestion, ServiceFact } from "../host.js";
-import { quotePath } from "../quote.js";
-import { fieldsOf, type Sections } from "./observe-sections.js";
+import type { HostQuestion, ServiceFact } from "../host.ts";
+import { quotePath } from "../quote.ts";
+import { fieldsOf, type Sections } from "./observe-sections.ts";
 
 /** Log lines to read of a process that ended. After etcd's message, Go may print a stack trace of 30 lines. */
 const linesAfterFailure = 60;

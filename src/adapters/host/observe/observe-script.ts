@@ -4,16 +4,16 @@
  * `@NONCE KEY INDEX`. File contents are printed unchanged: nobody who writes a file can know the nonce.
  */
 import { posix } from "node:path";
-import { markerPath, type HostPart, type HostQuestion } from "../host.js";
-import { lockSight } from "../lock-script.js";
-import { quote, quoteAccount, quotePath, quoteProtectedFolders } from "../quote.js";
-import { textOfCall } from "../script-call.js";
-import { shellScript, type Argument } from "../shell-script.js";
-import { supervisorOf } from "../places/supervisors.js";
-import { dataUsersScript, otherClustersScript } from "./observe-claims.js";
-import { leftoversScript } from "./observe-leftovers.js";
-import { binaryVersionScript, certificatesScript, processesScript } from "./observe-other-etcds.js";
-import { walFolder } from "./observe-process.js";
+import { markerPath, type HostPart, type HostQuestion } from "../host.ts";
+import { lockSight } from "../lock-script.ts";
+import { quote, quoteAccount, quotePath, quoteProtectedFolders } from "../quote.ts";
+import { textOfCall } from "../script-call.ts";
+import { shellScript, type Argument } from "../shell-script.ts";
+import { supervisorOf } from "../places/supervisors.ts";
+import { dataUsersScript, otherClustersScript } from "./observe-claims.ts";
+import { leftoversScript } from "./observe-leftovers.ts";
+import { binaryVersionScript, certificatesScript, processesScript } from "./observe-other-etcds.ts";
+import { walFolder } from "./observe-process.ts";
 
 /** Maximum size of a text in bytes; the rest is cut off. */
 export const textLimit = 262_144;

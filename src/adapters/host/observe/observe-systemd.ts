@@ -1,5 +1,5 @@
 /** The version of a host's systemd. Pure; accepts any output. */
-import { fieldsOf, type Sections } from "./observe-sections.js";
+import { fieldsOf, type Sections } from "./observe-sections.ts";
 
 /** @returns undefined on a host without systemd */
 export function systemdIn(sections: Sections): number | undefined {

@@ -1,6 +1,6 @@
 /** How a supervisor does the host actions that concern it. action.ts says what each must achieve. */
-import type { MachinePlace } from "../../../cluster-file/place.js";
-import type { HostAction } from "../host.js";
+import type { MachinePlace } from "../../../cluster-file/place.ts";
+import type { HostAction } from "../host.ts";
 
 /** A `.sh` file with its arguments. */
 export interface ScriptCall {

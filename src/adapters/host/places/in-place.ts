@@ -1,8 +1,8 @@
 /** What the supervisors share under which a member is repaired in place. Pure; accepts any output. */
-import { markerPath, type DataAge, type HostQuestion } from "../host.js";
-import { fieldsOf, type Sections } from "../observe/observe-sections.js";
-import { quotePath } from "../quote.js";
-import type { ScriptCall } from "./controls.js";
+import { markerPath, type DataAge, type HostQuestion } from "../host.ts";
+import { fieldsOf, type Sections } from "../observe/observe-sections.ts";
+import { quotePath } from "../quote.ts";
+import type { ScriptCall } from "./controls.ts";
 
 /** The configuration of every such member that runs: whatever its owner has written is right. Journals have this word. */
 export const ownersConfig = "kubeadm";

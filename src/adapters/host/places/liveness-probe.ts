@@ -1,5 +1,5 @@
 /** What kubelet's liveness probe does to a member that is not responding, in a pod or a static pod. Pure. */
-import type { StopEffect } from "../host.js";
+import type { StopEffect } from "../host.ts";
 
 export interface LivenessProbe {
   readonly httpGet?: { readonly path?: string };

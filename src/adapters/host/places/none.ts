@@ -1,6 +1,6 @@
 /** Stands where a member has no place: only its API is reached. */
-import { QuorateError } from "../../../base/errors/errors.js";
-import type { Host } from "../host.js";
+import { QuorateError } from "../../../base/errors/errors.ts";
+import type { Host } from "../host.ts";
 
 export function noPlace(name: string): Host {
   const error = new QuorateError(

@@ -2,12 +2,12 @@
  * What runs a member's etcd on its host. A supervisor is pure, so that planning can ask it: it names the scripts for a
  * host and parses their output, and the host runs them. Each kind is a folder here and a line in supervisors.ts.
  */
-import type { ErrorCode } from "../../../base/errors/errors.js";
-import type { MachinePlace } from "../../../cluster-file/place.js";
-import type { MemberSpec, ServiceSpec, Spec } from "../../../cluster-file/spec.js";
-import type { HostQuestion, LogSource, PathStat, Reachable, UnitFact } from "../host.js";
-import type { Sections } from "../observe/observe-sections.js";
-import type { Controls, ScriptCall } from "./controls.js";
+import type { ErrorCode } from "../../../base/errors/errors.ts";
+import type { MachinePlace } from "../../../cluster-file/place.ts";
+import type { MemberSpec, ServiceSpec, Spec } from "../../../cluster-file/spec.ts";
+import type { HostQuestion, LogSource, PathStat, Reachable, UnitFact } from "../host.ts";
+import type { Sections } from "../observe/observe-sections.ts";
+import type { Controls, ScriptCall } from "./controls.ts";
 
 export type SupervisorKind = ServiceSpec["kind"];
 

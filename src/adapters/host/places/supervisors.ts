@@ -1,14 +1,14 @@
 /** The table of supervisors. Code outside of this folder asks a supervisor, and never compares its kind. */
-import type { Place } from "../../../cluster-file/place.js";
-import { container } from "./container/supervisor.js";
-import { plainProcess } from "./process/process.js";
-import { staticPod } from "./static-pod/static-pod.js";
-import type { Supervisor, SupervisorKind } from "./supervisor.js";
-import { systemd } from "./systemd/systemd.js";
-import { ownersUnit } from "./owners-unit/unit.js";
+import type { Place } from "../../../cluster-file/place.ts";
+import { container } from "./container/supervisor.ts";
+import { plainProcess } from "./process/process.ts";
+import { staticPod } from "./static-pod/static-pod.ts";
+import type { Supervisor, SupervisorKind } from "./supervisor.ts";
+import { systemd } from "./systemd/systemd.ts";
+import { ownersUnit } from "./owners-unit/unit.ts";
 
-export { stoppedManifest } from "./static-pod/manifests.js";
-export { ownersConfig } from "./in-place.js";
+export { stoppedManifest } from "./static-pod/manifests.ts";
+export { ownersConfig } from "./in-place.ts";
 
 export const supervisors: Readonly<Record<SupervisorKind, Supervisor>> = {
   container,

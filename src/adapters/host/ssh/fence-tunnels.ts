@@ -1,11 +1,11 @@
 /** How quorate itself reaches fenced members: directly on this machine, and through ssh on a host. */
-import { fenceAddress } from "../../../cluster-file/fence.js";
-import type { HostSpec, MemberSpec } from "../../../cluster-file/spec.js";
-import { QuorateError } from "../../../base/errors/errors.js";
-import { isProhibited } from "./prohibition.js";
-import type { SshTarget } from "./ssh-target.js";
-import { openTunnel, type Tunnels } from "./tunnel.js";
-import { isThisMachine } from "./without-ssh.js";
+import { fenceAddress } from "../../../cluster-file/fence.ts";
+import type { HostSpec, MemberSpec } from "../../../cluster-file/spec.ts";
+import { QuorateError } from "../../../base/errors/errors.ts";
+import { isProhibited } from "./prohibition.ts";
+import type { SshTarget } from "./ssh-target.ts";
+import { openTunnel, type Tunnels } from "./tunnel.ts";
+import { isThisMachine } from "./without-ssh.ts";
 
 const isRemote = (host: HostSpec): host is SshTarget => host.kind === "ssh" && !isThisMachine(host);
 

@@ -2,10 +2,10 @@
 import type { ChildProcessWithoutNullStreams } from "node:child_process";
 import { existsSync } from "node:fs";
 import { setTimeout as pause } from "node:timers/promises";
-import { within } from "../../../base/time/within.js";
-import type { Ending } from "../shell.js";
-import { noteLogin } from "./recent-logins.js";
-import { loginTimeoutMs, type SshOptions, type SshTarget } from "./ssh-target.js";
+import { within } from "../../../base/time/within.ts";
+import type { Ending } from "../shell.ts";
+import { noteLogin } from "./recent-logins.ts";
+import { loginTimeoutMs, type SshOptions, type SshTarget } from "./ssh-target.ts";
 
 const pollMs = 10;
 const exitMs = 2_000;

@@ -8,16 +8,16 @@ import { rmSync } from "node:fs";
 import { connect, createServer, type Server, type Socket } from "node:net";
 import { join } from "node:path";
 import { PassThrough } from "node:stream";
-import { within } from "../../../base/time/within.js";
-import { isLoopback } from "../../../cluster-file/address.js";
-import { dialTarget } from "../../../cluster-file/route.js";
-import type { HostSpec } from "../../../cluster-file/spec.js";
-import { Relay, relayCommand, type Dialled } from "./relay.js";
-import { canHaveControlSocket, privateFolder } from "./sockets.js";
-import { openSshSession } from "./ssh-host.js";
-import type { SshOptions, SshTarget } from "./ssh-target.js";
-import type { Port } from "./tunnel.js";
-import { isThisMachine } from "./without-ssh.js";
+import { within } from "../../../base/time/within.ts";
+import { isLoopback } from "../../../cluster-file/address.ts";
+import { dialTarget } from "../../../cluster-file/route.ts";
+import type { HostSpec } from "../../../cluster-file/spec.ts";
+import { Relay, relayCommand, type Dialled } from "./relay.ts";
+import { canHaveControlSocket, privateFolder } from "./sockets.ts";
+import { openSshSession } from "./ssh-host.ts";
+import type { SshOptions, SshTarget } from "./ssh-target.ts";
+import type { Port } from "./tunnel.ts";
+import { isThisMachine } from "./without-ssh.ts";
 
 export interface PeerHost {
   readonly host: HostSpec;

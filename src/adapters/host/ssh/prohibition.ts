@@ -2,9 +2,9 @@
 import { once } from "node:events";
 import { connect } from "node:net";
 import { setTimeout as pause } from "node:timers/promises";
-import { QuorateError } from "../../../base/errors/errors.js";
-import { within } from "../../../base/time/within.js";
-import type { Port, Tunnel } from "./tunnel.js";
+import { QuorateError } from "../../../base/errors/errors.ts";
+import { within } from "../../../base/time/within.ts";
+import type { Port, Tunnel } from "./tunnel.ts";
 
 const answerMs = 10_000;
 /** ssh prints the reason before it closes the socket, but into another pipe. */

@@ -1,5 +1,5 @@
 /** Remembers the logins that have worked: a refusal right after them points to a rate limit. */
-import { loginKey, type SshOptions, type SshTarget } from "./ssh-target.js";
+import { loginKey, type SshOptions, type SshTarget } from "./ssh-target.ts";
 
 /** `ufw limit` counts for 30 seconds, and rules that are written by hand often for a minute. */
 const recentMs = 60_000;

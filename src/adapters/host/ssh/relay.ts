@@ -4,8 +4,8 @@
  */
 import type { ChildProcessWithoutNullStreams } from "node:child_process";
 import { Duplex } from "node:stream";
-import { scriptText } from "../shell-script.js";
-import type { Port } from "./tunnel.js";
+import { scriptText } from "../shell-script.ts";
+import type { Port } from "./tunnel.ts";
 
 /** failed: the host has tried, in vain. unknown: it has not tried, or has not said. */
 export type Dialled = Duplex | "failed" | "unknown";

@@ -6,13 +6,13 @@ import { spawn, spawnSync, type ChildProcessWithoutNullStreams } from "node:chil
 import { rmSync } from "node:fs";
 import { join } from "node:path";
 import type { Writable } from "node:stream";
-import { PerAccess } from "../access.js";
-import type { Ending } from "../shell.js";
-import { spawnTied } from "../spawn-tied.js";
-import { Login } from "./login.js";
-import { canHaveControlSocket, masterOptions, privateFolder } from "./sockets.js";
-import type { SshConfig } from "./ssh-config.js";
-import { loginKey, sshDestination, type SshOptions, type SshTarget } from "./ssh-target.js";
+import { PerAccess } from "../access.ts";
+import type { Ending } from "../shell.ts";
+import { spawnTied } from "../spawn-tied.ts";
+import { Login } from "./login.ts";
+import { canHaveControlSocket, masterOptions, privateFolder } from "./sockets.ts";
+import type { SshConfig } from "./ssh-config.ts";
+import { loginKey, sshDestination, type SshOptions, type SshTarget } from "./ssh-target.ts";
 
 export interface Session {
   readonly child: ChildProcessWithoutNullStreams;

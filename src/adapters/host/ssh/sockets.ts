@@ -2,8 +2,8 @@
 import { existsSync, lstatSync, mkdtempSync, readdirSync, readlinkSync, rmdirSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { QuorateError } from "../../../base/errors/errors.js";
-import { processRuns } from "../../../base/files/process-runs.js";
+import { QuorateError } from "../../../base/errors/errors.ts";
+import { processRuns } from "../../../base/files/process-runs.ts";
 
 const mostBytes = process.platform === "linux" ? 107 : 103;
 

@@ -1,6 +1,6 @@
 /** The operator's ssh configuration for a host, as `ssh -G` prints it, and what quorate adds to it. */
 import { spawnSync } from "node:child_process";
-import { sshDestination, type SshOptions, type SshTarget } from "./ssh-target.js";
+import { sshDestination, type SshOptions, type SshTarget } from "./ssh-target.ts";
 
 /** Returns the values of a keyword, which must be in lower case. */
 export type SshConfig = (keyword: string) => string[];

@@ -5,9 +5,9 @@
 import { execFile } from "node:child_process";
 import { readFile } from "node:fs/promises";
 import { homedir } from "node:os";
-import { adviceWord } from "../../../base/errors/advice.js";
-import { effectiveConfig, type SshConfig } from "./ssh-config.js";
-import { sshDestination, type SshOptions, type SshTarget } from "./ssh-target.js";
+import { adviceWord } from "../../../base/errors/advice.ts";
+import { effectiveConfig, type SshConfig } from "./ssh-config.ts";
+import { sshDestination, type SshOptions, type SshTarget } from "./ssh-target.ts";
 
 interface HostKeyDetails {
   found?: string;

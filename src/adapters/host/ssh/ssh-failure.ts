@@ -2,15 +2,15 @@
  * Finds out why a shell could not be opened: because of ssh, sudo or the login shell. ssh exits with 255 for all errors
  * of its own, so its messages (in the C locale) decide which error it was.
  */
-import { commandText } from "../../../base/errors/instructions.js";
-import { QuorateError, type ErrorCode, type ErrorDetails } from "../../../base/errors/errors.js";
-import { again, byHand, joined, repeating } from "../../../base/errors/advice.js";
-import type { Remedy } from "../../../base/errors/remedy.js";
-import { lostShell } from "../commands/command-failure.js";
-import type { Ending } from "../shell.js";
-import { hasRecentLogin } from "./recent-logins.js";
-import { sshDestination, type SshOptions, type SshTarget } from "./ssh-target.js";
-import { deniedDetails, hostKeyDetails } from "./ssh-diagnosis.js";
+import { commandText } from "../../../base/errors/instructions.ts";
+import { QuorateError, type ErrorCode, type ErrorDetails } from "../../../base/errors/errors.ts";
+import { again, byHand, joined, repeating } from "../../../base/errors/advice.ts";
+import type { Remedy } from "../../../base/errors/remedy.ts";
+import { lostShell } from "../commands/command-failure.ts";
+import type { Ending } from "../shell.ts";
+import { hasRecentLogin } from "./recent-logins.ts";
+import { sshDestination, type SshOptions, type SshTarget } from "./ssh-target.ts";
+import { deniedDetails, hostKeyDetails } from "./ssh-diagnosis.ts";
 
 /** The first match counts. For example, ssh reports a changed key also as a failed verification. */
 const sshWords: readonly (readonly [RegExp, ErrorCode, string])[] = [

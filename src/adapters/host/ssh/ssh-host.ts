@@ -1,18 +1,18 @@
 /** A Linux host with systemd, over the operator's own OpenSSH client, which uses its own configuration. */
 import { spawn, type ChildProcessWithoutNullStreams } from "node:child_process";
 import { randomBytes } from "node:crypto";
-import type { Host } from "../host.js";
-import { Link } from "../link.js";
-import { quote } from "../quote.js";
-import { ShellHost, type ShellHostOptions } from "../shell-host.js";
-import { remoteCommand } from "../shell-loop.js";
-import { scriptLine } from "../shell-script.js";
-import { Shell } from "../shell.js";
-import { hasRecentLogin, noteLogin } from "./recent-logins.js";
-import { sharedLogin, type Session } from "./shared-login.js";
-import { cipherOptions, effectiveConfig, sessionOptions, sshLimits } from "./ssh-config.js";
-import { loginTimeoutMs, sshDestination, type SshOptions, type SshTarget } from "./ssh-target.js";
-import { isThisMachine, shellWithoutSsh } from "./without-ssh.js";
+import type { Host } from "../host.ts";
+import { Link } from "../link.ts";
+import { quote } from "../quote.ts";
+import { ShellHost, type ShellHostOptions } from "../shell-host.ts";
+import { remoteCommand } from "../shell-loop.ts";
+import { scriptLine } from "../shell-script.ts";
+import { Shell } from "../shell.ts";
+import { hasRecentLogin, noteLogin } from "./recent-logins.ts";
+import { sharedLogin, type Session } from "./shared-login.ts";
+import { cipherOptions, effectiveConfig, sessionOptions, sshLimits } from "./ssh-config.ts";
+import { loginTimeoutMs, sshDestination, type SshOptions, type SshTarget } from "./ssh-target.ts";
+import { isThisMachine, shellWithoutSsh } from "./without-ssh.ts";
 
 /**
  * Connects on first use.
@@ -42,7 +42,7 @@ export function openSshShell(name: string, target: SshTarget, options: SshOption
     waitForReady: target.become === "sudo-password",
     connectPatience: loginTimeoutMs(options),
     explain: async (ending) =>
-      (await import("./ssh-failure.js")).explainSsh(name, target, running, completeEnding?.(ending) ?? ending),
+      (await import("./ssh-failure.ts")).explainSsh(name, target, running, completeEnding?.(ending) ?? ending),
   });
 }
 

@@ -1,6 +1,6 @@
 /** Where ssh connects to, and how it is run. */
-import { QuorateError } from "../../../base/errors/errors.js";
-import type { HostSpec } from "../../../cluster-file/spec.js";
+import { QuorateError } from "../../../base/errors/errors.ts";
+import type { HostSpec } from "../../../cluster-file/spec.ts";
 
 export type SshTarget = Extract<HostSpec, { kind: "ssh" }>;
 

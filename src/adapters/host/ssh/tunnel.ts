@@ -7,16 +7,16 @@
 import { execFile, spawn } from "node:child_process";
 import { mkdtempSync, rmSync } from "node:fs";
 import { join } from "node:path";
-import type { MemberSpec } from "../../../cluster-file/spec.js";
-import { within } from "../../../base/time/within.js";
-import { PerAccess } from "../access.js";
-import type { Ending } from "../shell.js";
-import { Login } from "./login.js";
-import { canHaveControlSocket, masterOptions, privateFolder, refuseLongPath } from "./sockets.js";
-import { cipherOptions, effectiveConfig, sessionOptions, sshLimits } from "./ssh-config.js";
-import { loginKey, sshDestination, type SshOptions, type SshTarget } from "./ssh-target.js";
-import { isThisMachine } from "./without-ssh.js";
-import { isProhibited, prohibitionError } from "./prohibition.js";
+import type { MemberSpec } from "../../../cluster-file/spec.ts";
+import { within } from "../../../base/time/within.ts";
+import { PerAccess } from "../access.ts";
+import type { Ending } from "../shell.ts";
+import { Login } from "./login.ts";
+import { canHaveControlSocket, masterOptions, privateFolder, refuseLongPath } from "./sockets.ts";
+import { cipherOptions, effectiveConfig, sessionOptions, sshLimits } from "./ssh-config.ts";
+import { loginKey, sshDestination, type SshOptions, type SshTarget } from "./ssh-target.ts";
+import { isThisMachine } from "./without-ssh.ts";
+import { isProhibited, prohibitionError } from "./prohibition.ts";
 
 export interface Port {
   readonly host: string;
@@ -45,7 +45,7 @@ export function openTunnel(name: string, target: SshTarget, ports: readonly Port
     const { path, failure } = forwarder.forward(name, port, ports);
     const ending = await failure;
     if (ending === undefined) return path;
-    throw await (await import("./ssh-failure.js")).explainSsh(name, target, options, ending);
+    throw await (await import("./ssh-failure.ts")).explainSsh(name, target, options, ending);
   }
   return {
     pathTo,

@@ -2,12 +2,12 @@
 import { spawn } from "node:child_process";
 import { randomBytes } from "node:crypto";
 import { hostname } from "node:os";
-import { QuorateError } from "../../../base/errors/errors.js";
-import { byHand, repeating, withBlank, withoutCluster } from "../../../base/errors/advice.js";
-import { lostShell } from "../commands/command-failure.js";
-import { remoteCommand } from "../shell-loop.js";
-import { Shell, type Ending } from "../shell.js";
-import type { SshOptions, SshTarget } from "./ssh-target.js";
+import { QuorateError } from "../../../base/errors/errors.ts";
+import { byHand, repeating, withBlank, withoutCluster } from "../../../base/errors/advice.ts";
+import { lostShell } from "../commands/command-failure.ts";
+import { remoteCommand } from "../shell-loop.ts";
+import { Shell, type Ending } from "../shell.ts";
+import type { SshOptions, SshTarget } from "./ssh-target.ts";
 
 export const isThisMachine = ({ machine }: SshTarget): boolean => machine === hostname();
 

@@ -1,8 +1,8 @@
 /** The commands for a work copy. */
-import type { Command } from "../commands/command.js";
-import { quote, quoteOwnPath, quotePath } from "../quote.js";
-import { shellScript } from "../shell-script.js";
-import type { HostEtcd, WorkCopyAction } from "./actions.js";
+import type { Command } from "../commands/command.ts";
+import { quote, quoteOwnPath, quotePath } from "../quote.ts";
+import { shellScript } from "../shell-script.ts";
+import type { HostEtcd, WorkCopyAction } from "./actions.ts";
 
 /** A database of 8 GB on a slow disk. */
 const timeoutMs = 1_800_000;

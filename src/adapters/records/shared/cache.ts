@@ -2,12 +2,12 @@
 import { join } from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import * as z from "zod/mini";
-import { readRecordAsItIs } from "../../../base/files/record-file.js";
-import type { Spec } from "../../../cluster-file/spec.js";
-import type { Endorsement } from "../../pki/endorsement.js";
-import { writeRecord } from "../folder-ledger.js";
-import { contentShape, joinAccess } from "./content.js";
-import type { AccessEntry } from "./shared-records.js";
+import { readRecordAsItIs } from "../../../base/files/record-file.ts";
+import type { Spec } from "../../../cluster-file/spec.ts";
+import type { Endorsement } from "../../pki/endorsement.ts";
+import { writeRecord } from "../folder-ledger.ts";
+import { contentShape, joinAccess } from "./content.ts";
+import type { AccessEntry } from "./shared-records.ts";
 
 const cacheShape = z.object({
   access: contentShape.shape.access,

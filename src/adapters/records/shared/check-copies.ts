@@ -1,13 +1,13 @@
 /** Which of the hosts' copies count. Root on one host can write anything into its own. */
 import type { X509Certificate } from "node:crypto";
-import { isTooNew } from "../../../base/files/record-format.js";
-import type { Spec } from "../../../cluster-file/spec.js";
-import type { RecordContent } from "../../host/host.js";
-import { readableCertificates } from "../../pki/leaf-certificate.js";
-import { signatureFault, type Signers } from "../../pki/operator-signature.js";
-import { fingerprintsOf } from "../../pki/pem.js";
-import { parseSharedFile, type SharedFile } from "./content.js";
-import type { AccessEntry, HostCopy } from "./shared-records.js";
+import { isTooNew } from "../../../base/files/record-format.ts";
+import type { Spec } from "../../../cluster-file/spec.ts";
+import type { RecordContent } from "../../host/host.ts";
+import { readableCertificates } from "../../pki/leaf-certificate.ts";
+import { signatureFault, type Signers } from "../../pki/operator-signature.ts";
+import { fingerprintsOf } from "../../pki/pem.ts";
+import { parseSharedFile, type SharedFile } from "./content.ts";
+import type { AccessEntry, HostCopy } from "./shared-records.ts";
 
 export interface ReadCopy extends HostCopy {
   readonly file: SharedFile | "absent" | "unreadable" | "newer";

@@ -1,10 +1,10 @@
 /** What the operators of a cluster share through its hosts, and its text in a file. Nothing in it is secret. */
 import * as z from "zod/mini";
-import { jsonIn } from "../../../base/files/json.js";
-import { parseRecord, recordText } from "../../../base/files/record-format.js";
-import type { Signature } from "../../pki/operator-signature.js";
-import { reasons } from "../../pki/revocation-record.js";
-import type { AccessEntry } from "./shared-records.js";
+import { jsonIn } from "../../../base/files/json.ts";
+import { parseRecord, recordText } from "../../../base/files/record-format.ts";
+import type { Signature } from "../../pki/operator-signature.ts";
+import { reasons } from "../../pki/revocation-record.ts";
+import type { AccessEntry } from "./shared-records.ts";
 
 /** A name becomes part of a path. */
 const name = z.string().check(z.regex(/^[A-Za-z0-9_][^/\p{Cc}]{0,127}$/u));

@@ -4,11 +4,11 @@
  * carried on, so that older records never replace it.
  */
 import * as z from "zod/mini";
-import { jsonIn } from "../../../base/files/json.js";
-import { readableCertificates } from "../../pki/leaf-certificate.js";
-import { isOperatorCertificate } from "../../pki/operator-certificate.js";
-import { validityOf } from "../../pki/pem.js";
-import { contentShape, type SharedCertificate, type SharedContent, type SharedFile } from "./content.js";
+import { jsonIn } from "../../../base/files/json.ts";
+import { readableCertificates } from "../../pki/leaf-certificate.ts";
+import { isOperatorCertificate } from "../../pki/operator-certificate.ts";
+import { validityOf } from "../../pki/pem.ts";
+import { contentShape, type SharedCertificate, type SharedContent, type SharedFile } from "./content.ts";
 
 interface Takeable {
   /** Checks the value, and leaves out what names a machine. */

@@ -1,20 +1,20 @@
 /** Brings this machine's records and the shared ones together. Whether the latter count is decided before. */
 import type { X509Certificate } from "node:crypto";
 import { isDeepStrictEqual } from "node:util";
-import { ifQuorateError } from "../../../base/errors/errors.js";
-import type { Spec } from "../../../cluster-file/spec.js";
-import { chainTo } from "../../pki/chain.js";
-import { pkiFolder } from "../../pki/files.js";
-import { issuedClients, recordClient } from "../../pki/issued-clients.js";
-import { issuedMembers, recordIssued } from "../../pki/issued-members.js";
-import { describeRevocations, storedCrl } from "../../pki/join-revocations.js";
-import { readableCertificates } from "../../pki/leaf-certificate.js";
-import { isOperatorCertificate } from "../../pki/operator-certificate.js";
-import { validityOf } from "../../pki/pem.js";
-import { readRevocations, type RevokedCertificate } from "../../pki/revocation-record.js";
-import { readCache, updateCache, type Cache } from "./cache.js";
-import type { SharedCertificate, SharedContent } from "./content.js";
-import { digestOf, plain, type SharedValue } from "./values.js";
+import { ifQuorateError } from "../../../base/errors/errors.ts";
+import type { Spec } from "../../../cluster-file/spec.ts";
+import { chainTo } from "../../pki/chain.ts";
+import { pkiFolder } from "../../pki/files.ts";
+import { issuedClients, recordClient } from "../../pki/issued-clients.ts";
+import { issuedMembers, recordIssued } from "../../pki/issued-members.ts";
+import { describeRevocations, storedCrl } from "../../pki/join-revocations.ts";
+import { readableCertificates } from "../../pki/leaf-certificate.ts";
+import { isOperatorCertificate } from "../../pki/operator-certificate.ts";
+import { validityOf } from "../../pki/pem.ts";
+import { readRevocations, type RevokedCertificate } from "../../pki/revocation-record.ts";
+import { readCache, updateCache, type Cache } from "./cache.ts";
+import type { SharedCertificate, SharedContent } from "./content.ts";
+import { digestOf, plain, type SharedValue } from "./values.ts";
 
 type Values = Readonly<Record<string, SharedValue>>;
 

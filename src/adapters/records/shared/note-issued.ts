@@ -1,9 +1,9 @@
 /** Enters the client certificates into the access log, whichever part of a command has issued them. */
-import type { Spec } from "../../../cluster-file/spec.js";
-import { issuedClients } from "../../pki/issued-clients.js";
-import { readableCertificates } from "../../pki/leaf-certificate.js";
-import { recordAccess } from "./cache.js";
-import type { AccessEntry } from "./shared-records.js";
+import type { Spec } from "../../../cluster-file/spec.ts";
+import { issuedClients } from "../../pki/issued-clients.ts";
+import { readableCertificates } from "../../pki/leaf-certificate.ts";
+import { recordAccess } from "./cache.ts";
+import type { AccessEntry } from "./shared-records.ts";
 
 export type By = Pick<AccessEntry, "operator" | "machine">;
 

@@ -1,23 +1,23 @@
 /** The shared records of a cluster, on this machine's records. */
 import type { X509Certificate } from "node:crypto";
 import { isDeepStrictEqual } from "node:util";
-import { namesText } from "../../../base/errors/advice.js";
-import type { Replacement } from "../../../cluster-file/replacements.js";
-import type { Spec } from "../../../cluster-file/spec.js";
-import type { ClientIdentity } from "../../pki/authority.js";
-import type { Succession } from "../../pki/ca-succession.js";
-import { believedAmong, type Endorsement } from "../../pki/endorsement.js";
-import { pkiFolder } from "../../pki/files.js";
-import { joinCrls } from "../../pki/join-revocations.js";
-import { readableCertificates } from "../../pki/leaf-certificate.js";
-import { operatorKey, signAs, type OperatorKey, type Signers } from "../../pki/operator-signature.js";
-import { validityOf } from "../../pki/pem.js";
-import { ownPerson, personOf } from "../../pki/person.js";
-import { revokedSerials } from "../../pki/revocation-record.js";
-import { shareLeft } from "../../pki/validity.js";
-import { readReplacements } from "../healing.js";
-import type { Ledger } from "../ledger.js";
-import { readCache, recordAccess, recordEndorsements, updateCache, type Cache } from "./cache.js";
+import { namesText } from "../../../base/errors/advice.ts";
+import type { Replacement } from "../../../cluster-file/replacements.ts";
+import type { Spec } from "../../../cluster-file/spec.ts";
+import type { ClientIdentity } from "../../pki/authority.ts";
+import type { Succession } from "../../pki/ca-succession.ts";
+import { believedAmong, type Endorsement } from "../../pki/endorsement.ts";
+import { pkiFolder } from "../../pki/files.ts";
+import { joinCrls } from "../../pki/join-revocations.ts";
+import { readableCertificates } from "../../pki/leaf-certificate.ts";
+import { operatorKey, signAs, type OperatorKey, type Signers } from "../../pki/operator-signature.ts";
+import { validityOf } from "../../pki/pem.ts";
+import { ownPerson, personOf } from "../../pki/person.ts";
+import { revokedSerials } from "../../pki/revocation-record.ts";
+import { shareLeft } from "../../pki/validity.ts";
+import { readReplacements } from "../healing.ts";
+import type { Ledger } from "../ledger.ts";
+import { readCache, recordAccess, recordEndorsements, updateCache, type Cache } from "./cache.ts";
 import {
   caChangeIn,
   checkCopies,
@@ -26,14 +26,14 @@ import {
   haveOtherCa,
   readCopy,
   type CheckedCopy,
-} from "./check-copies.js";
-import { contentLine, fileText, noContent, parseSharedFile, type SharedContent, type SharedFile } from "./content.js";
-import { beyond, carriedFrom, carriedIn, takeablePart, withCarried, type Carried } from "./lapsed.js";
-import { isInForce, ownTrust, ownValues, takeCertificates, takeValues, yieldTo } from "./merge.js";
-import { watchIssuing } from "./note-issued.js";
-import type { AccessEntry, HostCopy, SharedRecords } from "./shared-records.js";
-import { plain, sharedValues, type SharedValue } from "./values.js";
-import { valuesWithoutHashes } from "./users-value.js";
+} from "./check-copies.ts";
+import { contentLine, fileText, noContent, parseSharedFile, type SharedContent, type SharedFile } from "./content.ts";
+import { beyond, carriedFrom, carriedIn, takeablePart, withCarried, type Carried } from "./lapsed.ts";
+import { isInForce, ownTrust, ownValues, takeCertificates, takeValues, yieldTo } from "./merge.ts";
+import { watchIssuing } from "./note-issued.ts";
+import type { AccessEntry, HostCopy, SharedRecords } from "./shared-records.ts";
+import { plain, sharedValues, type SharedValue } from "./values.ts";
+import { valuesWithoutHashes } from "./users-value.ts";
 
 export interface SharedSources {
   readonly spec: Spec;

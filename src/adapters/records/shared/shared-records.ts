@@ -1,7 +1,7 @@
 import type { X509Certificate } from "node:crypto";
-import type { Replacement } from "../../../cluster-file/replacements.js";
-import type { RecordContent } from "../../host/host.js";
-import type { Person } from "../../pki/authority.js";
+import type { Replacement } from "../../../cluster-file/replacements.ts";
+import type { RecordContent } from "../../host/host.ts";
+import type { Person } from "../../pki/authority.ts";
 
 /** Who has given or taken access, and when. */
 export interface AccessEntry {

@@ -1,8 +1,8 @@
 /** The shared value `authentication`: whether it is enabled, and since which Raft index that is known. */
-import type { Spec } from "../../../cluster-file/spec.js";
-import { joinSwitches, parseSwitch, type AuthSwitch } from "../../pki/auth-switch.js";
-import { readUserRecords, writeUserRecords } from "../../pki/user-records.js";
-import type { SharedValue } from "./values.js";
+import type { Spec } from "../../../cluster-file/spec.ts";
+import { joinSwitches, parseSwitch, type AuthSwitch } from "../../pki/auth-switch.ts";
+import { readUserRecords, writeUserRecords } from "../../pki/user-records.ts";
+import type { SharedValue } from "./values.ts";
 
 export function switchValue(spec: Spec, isSigned: boolean): SharedValue<AuthSwitch> {
   return {

@@ -1,9 +1,9 @@
 /** The shared value `users`: whom quorate has created and removed, and etcd's hashes of their passwords. */
-import type { Spec } from "../../../cluster-file/spec.js";
-import { joinChanges, parseChanges, storedChanges, withoutHashes, type StoredChanges } from "../../pki/user-changes.js";
-import { readUserRecords, writeUserRecords } from "../../pki/user-records.js";
-import type { SharedContent } from "./content.js";
-import type { SharedValue } from "./values.js";
+import type { Spec } from "../../../cluster-file/spec.ts";
+import { joinChanges, parseChanges, storedChanges, withoutHashes, type StoredChanges } from "../../pki/user-changes.ts";
+import { readUserRecords, writeUserRecords } from "../../pki/user-records.ts";
+import type { SharedContent } from "./content.ts";
+import type { SharedValue } from "./values.ts";
 
 /** @param isSigned otherwise no machine would take a hash, so none is stored on the hosts */
 export function usersValue(spec: Spec, isSigned: boolean): SharedValue<StoredChanges> {

@@ -1,17 +1,17 @@
 /** The records that are shared as one value each, of which the later one replaces the earlier. */
 import { existsSync } from "node:fs";
 import { isDeepStrictEqual } from "node:util";
-import { sha256Of } from "../../../base/files/digest.js";
-import { homeOf, joinPlaces, onSameMachine } from "../../../cluster-file/former-members.js";
-import type { Replacement } from "../../../cluster-file/replacements.js";
-import type { MemberSpec, Spec } from "../../../cluster-file/spec.js";
-import type { TrustAnchors } from "../../pki/authority.js";
-import type { Succession } from "../../pki/ca-succession.js";
-import { readPause, readReplacements, writePause, writeReplacements, type Pause } from "../healing.js";
-import type { ExportRecord, Formed, Ledger } from "../ledger.js";
-import { switchValue } from "./switch-value.js";
-import { usersValue } from "./users-value.js";
-import { appliedFileIn, joinChanges, type AppliedFile, type FileChange } from "../applied-file.js";
+import { sha256Of } from "../../../base/files/digest.ts";
+import { homeOf, joinPlaces, onSameMachine } from "../../../cluster-file/former-members.ts";
+import type { Replacement } from "../../../cluster-file/replacements.ts";
+import type { MemberSpec, Spec } from "../../../cluster-file/spec.ts";
+import type { TrustAnchors } from "../../pki/authority.ts";
+import type { Succession } from "../../pki/ca-succession.ts";
+import { readPause, readReplacements, writePause, writeReplacements, type Pause } from "../healing.ts";
+import type { ExportRecord, Formed, Ledger } from "../ledger.ts";
+import { switchValue } from "./switch-value.ts";
+import { usersValue } from "./users-value.ts";
+import { appliedFileIn, joinChanges, type AppliedFile, type FileChange } from "../applied-file.ts";
 
 export interface SharedValue<T = unknown> {
   /** @returns undefined when this machine has none */

@@ -5,12 +5,12 @@
  */
 import { mkdir, mkdtemp, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { QuorateError } from "../../../base/errors/errors.js";
-import { discard } from "../binaries.js";
-import { reach } from "../download.js";
-import { runTool, troubleOf } from "../tool.js";
-import { compareVersions, isExactVersion } from "../../../base/versions/versions.js";
-import type { Order, Source } from "./source.js";
+import { QuorateError } from "../../../base/errors/errors.ts";
+import { discard } from "../binaries.ts";
+import { reach } from "../download.ts";
+import { runTool, troubleOf } from "../tool.ts";
+import { compareVersions, isExactVersion } from "../../../base/versions/versions.ts";
+import type { Order, Source } from "./source.ts";
 
 const modules = { etcd: "server", etcdctl: "etcdctl", etcdutl: "etcdutl" } as const;
 const listTimeoutMs = 15_000;

@@ -1,13 +1,13 @@
 /** The distribution's own packages, fetched by apt, which checks the archive's signatures, and unpacked without root. */
 import { mkdtemp, readdir } from "node:fs/promises";
 import { join } from "node:path";
-import { QuorateError } from "../../../base/errors/errors.js";
-import { openApt, type AptOptions } from "../apt.js";
-import { unpackPackage } from "../archive.js";
-import { discard } from "../binaries.js";
-import { requirePinned } from "../catalogue.js";
-import { digestOf } from "../digest.js";
-import type { Source } from "./source.js";
+import { QuorateError } from "../../../base/errors/errors.ts";
+import { openApt, type AptOptions } from "../apt.ts";
+import { unpackPackage } from "../archive.ts";
+import { discard } from "../binaries.ts";
+import { requirePinned } from "../catalogue.ts";
+import { digestOf } from "../digest.ts";
+import type { Source } from "./source.ts";
 
 export function distributionSource(options: AptOptions): Source {
   return {

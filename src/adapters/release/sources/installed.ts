@@ -1,9 +1,9 @@
 /** The etcd on this machine's PATH, for exactly its version. It offers none, so it never decides which one is run. */
-import { QuorateError } from "../../../base/errors/errors.js";
-import { runsHere } from "../arch.js";
-import { etcdOnPath } from "../on-path.js";
-import type { Source } from "./source.js";
-import { suppliedSource } from "./supplied.js";
+import { QuorateError } from "../../../base/errors/errors.ts";
+import { runsHere } from "../arch.ts";
+import { etcdOnPath } from "../on-path.ts";
+import type { Source } from "./source.ts";
+import { suppliedSource } from "./supplied.ts";
 
 export function installedSource(environment: NodeJS.ProcessEnv): Source {
   async function folderWith(version: string, arch: string): Promise<string> {

@@ -5,17 +5,17 @@
  */
 import { rm } from "node:fs/promises";
 import { join } from "node:path";
-import { QuorateError } from "../../../base/errors/errors.js";
-import { proxyVariable } from "../../http/proxies.js";
-import { withoutLogin } from "../../http/request.js";
-import type { System } from "../arch.js";
-import { unpackTarball } from "../archive.js";
-import { archiveName, knownReleases, requirePinned } from "../catalogue.js";
-import { digestOf, parseChecksums, requireDigest } from "../digest.js";
-import { downloadTo, fetchText, type DownloadLimits, reach } from "../download.js";
-import { parseVersion } from "../../../base/versions/versions.js";
-import { unpackZip } from "../zip.js";
-import type { Source } from "./source.js";
+import { QuorateError } from "../../../base/errors/errors.ts";
+import { proxyVariable } from "../../http/proxies.ts";
+import { withoutLogin } from "../../http/request.ts";
+import type { System } from "../arch.ts";
+import { unpackTarball } from "../archive.ts";
+import { archiveName, knownReleases, requirePinned } from "../catalogue.ts";
+import { digestOf, parseChecksums, requireDigest } from "../digest.ts";
+import { downloadTo, fetchText, type DownloadLimits, reach } from "../download.ts";
+import { parseVersion } from "../../../base/versions/versions.ts";
+import { unpackZip } from "../zip.ts";
+import type { Source } from "./source.ts";
 
 export interface OfficialOptions {
   /** Base URL. */

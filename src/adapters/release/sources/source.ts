@@ -1,6 +1,6 @@
 /** A source of etcd binaries. Sources only fetch files; fetch.ts verifies and caches them. */
-import type { ReleaseSource } from "../../../cluster-file/release-spec.js";
-import type { System } from "../arch.js";
+import type { ReleaseSource } from "../../../cluster-file/release-spec.ts";
+import type { System } from "../arch.ts";
 
 /** Bytes so far, total bytes if known, and a description of what is being done. */
 export type Progress = (done: number, total: number | undefined, what: string) => void;

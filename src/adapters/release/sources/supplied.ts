@@ -6,16 +6,16 @@
 import { createHash } from "node:crypto";
 import { copyFile, readFile, readdir, stat } from "node:fs/promises";
 import { basename, dirname, join } from "node:path";
-import { QuorateError } from "../../../base/errors/errors.js";
-import { lenientText } from "../../../base/files/user-text.js";
-import { architecture, architectures, archOfExecutable, runsHere } from "../arch.js";
-import { unpackPackage, unpackTarball, topFolder } from "../archive.js";
-import { requirePinned } from "../catalogue.js";
-import { digestOf, parseChecksums, requireDigest } from "../digest.js";
-import { isDiskTrouble } from "../disk.js";
-import type { Order, Source } from "./source.js";
-import { binaryNames, headerOf, versionOf } from "../binaries.js";
-import { upstreamVersion } from "../apt.js";
+import { QuorateError } from "../../../base/errors/errors.ts";
+import { lenientText } from "../../../base/files/user-text.ts";
+import { architecture, architectures, archOfExecutable, runsHere } from "../arch.ts";
+import { unpackPackage, unpackTarball, topFolder } from "../archive.ts";
+import { requirePinned } from "../catalogue.ts";
+import { digestOf, parseChecksums, requireDigest } from "../digest.ts";
+import { isDiskTrouble } from "../disk.ts";
+import type { Order, Source } from "./source.ts";
+import { binaryNames, headerOf, versionOf } from "../binaries.ts";
+import { upstreamVersion } from "../apt.ts";
 
 /**
  * @param path absolute path of the folder, archive or package. If it has only other versions or architectures, the next

@@ -4,7 +4,7 @@ import { promisify } from "node:util";
 import { crc32 } from "node:zlib";
 import type { ReadEntry } from "tar";
 import type { Entry, Options, ZipFile } from "yauzl";
-import { quoted, Unusable } from "./found-file.js";
+import { quoted, Unusable } from "./found-file.ts";
 
 export interface ArchiveEntry {
   readonly name: string;

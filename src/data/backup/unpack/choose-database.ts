@@ -1,10 +1,10 @@
 /** Of the databases in a member's data folder, the one that has the most. */
 import { posix } from "node:path";
-import { DamagedDatabase } from "../../../adapters/etcd/database/bolt-meta.js";
-import type { MemberData } from "./data-folder.js";
-import { checkDatabase, type CheckedDatabase } from "./database-file.js";
-import { Unusable, type FoundFile } from "./found-file.js";
-import { describeLog, readLogAfter } from "./log-beyond.js";
+import { DamagedDatabase } from "../../../adapters/etcd/database/bolt-meta.ts";
+import type { MemberData } from "./data-folder.ts";
+import { checkDatabase, type CheckedDatabase } from "./database-file.ts";
+import { Unusable, type FoundFile } from "./found-file.ts";
+import { describeLog, readLogAfter } from "./log-beyond.ts";
 
 export interface ChosenDatabase {
   readonly database: CheckedDatabase;

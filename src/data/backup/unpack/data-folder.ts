@@ -1,8 +1,8 @@
 /** Finds the one member's data among files, and lists the files of a folder. */
 import { readdir, stat } from "node:fs/promises";
 import { basename, dirname, join, posix } from "node:path";
-import { formOf } from "./form.js";
-import { databaseName, hasEtcdName, listed, readHead, segmentName, Unusable, type FoundFile } from "./found-file.js";
+import { formOf } from "./form.ts";
+import { databaseName, hasEtcdName, listed, readHead, segmentName, Unusable, type FoundFile } from "./found-file.ts";
 
 export interface MemberData {
   /** `db`, if there is one. */

@@ -2,17 +2,17 @@
 import { createHash } from "node:crypto";
 import { createReadStream } from "node:fs";
 import { appendFile, stat, truncate } from "node:fs/promises";
-import { withBoltFile, type BoltFile } from "../../../adapters/etcd/database/bolt-file.js";
-import { DamagedDatabase, metaIn, type BoltMeta } from "../../../adapters/etcd/database/bolt-meta.js";
-import { leasesIn } from "../../../adapters/etcd/database/leases.js";
-import { storeState } from "../../../adapters/etcd/database/mvcc.js";
-import { scanChanges } from "../../../adapters/etcd/database/scan-changes.js";
-import { digestBytes } from "../../../base/files/snapshot-digest.js";
-import { writeStream } from "../../../base/files/write-stream.js";
-import { withinRoom } from "./extract.js";
-import { readHead, Unusable, type FoundFile } from "./found-file.js";
-import { again, byHand } from "../../../base/errors/advice.js";
-import { generally } from "../../../base/errors/instructions.js";
+import { withBoltFile, type BoltFile } from "../../../adapters/etcd/database/bolt-file.ts";
+import { DamagedDatabase, metaIn, type BoltMeta } from "../../../adapters/etcd/database/bolt-meta.ts";
+import { leasesIn } from "../../../adapters/etcd/database/leases.ts";
+import { storeState } from "../../../adapters/etcd/database/mvcc.ts";
+import { scanChanges } from "../../../adapters/etcd/database/scan-changes.ts";
+import { digestBytes } from "../../../base/files/snapshot-digest.ts";
+import { writeStream } from "../../../base/files/write-stream.ts";
+import { withinRoom } from "./extract.ts";
+import { readHead, Unusable, type FoundFile } from "./found-file.ts";
+import { again, byHand } from "../../../base/errors/advice.ts";
+import { generally } from "../../../base/errors/instructions.ts";
 
 export interface CheckedDatabase {
   readonly file: FoundFile;
@@ -51,7 +51,7 @@ export async function checkDatabase(file: FoundFile): Promise<CheckedDatabase | 
 async function readWhole(
   path: string,
 ): Promise<Pick<CheckedDatabase, "index" | "unchecked"> & Pick<BoltFile, "missingBytes">> {
-  const { authIn } = await import("../../../adapters/etcd/database/stored-auth.js");
+  const { authIn } = await import("../../../adapters/etcd/database/stored-auth.ts");
   const read = (bolt: BoltFile) => {
     demandEtcdBuckets(bolt);
     const unchecked = checkPages(bolt);

@@ -2,14 +2,14 @@
 import { createReadStream } from "node:fs";
 import { stat } from "node:fs/promises";
 import { dirname } from "node:path";
-import { keyFilesIn } from "../../../adapters/records/snapshot-keys.js";
-import { QuorateError } from "../../../base/errors/errors.js";
-import { backupDefaults } from "../../../cluster-file/backup-spec.js";
-import { ageKeys } from "../age-keys.js";
-import { decrypted } from "../age-payload.js";
-import type { StoreOptions } from "../store.js";
-import type { Extraction } from "./extract.js";
-import { Unusable, type FoundFile } from "./found-file.js";
+import { keyFilesIn } from "../../../adapters/records/snapshot-keys.ts";
+import { QuorateError } from "../../../base/errors/errors.ts";
+import { backupDefaults } from "../../../cluster-file/backup-spec.ts";
+import { ageKeys } from "../age-keys.ts";
+import { decrypted } from "../age-payload.ts";
+import type { StoreOptions } from "../store.ts";
+import type { Extraction } from "./extract.ts";
+import { Unusable, type FoundFile } from "./found-file.ts";
 
 /** @throws Unusable; QuorateError E_BACKUP_KEY */
 export async function decrypt(

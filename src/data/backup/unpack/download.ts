@@ -1,11 +1,11 @@
 /** Fetches another tool's snapshot from S3 into the work folder. */
-import { invariant, QuorateError } from "../../../base/errors/errors.js";
-import { parseVault } from "../../../cluster-file/vault-url.js";
-import { tapped } from "../blocks.js";
-import type { Extraction } from "./extract.js";
-import { listed, Unusable, type FoundFile } from "./found-file.js";
-import { nameOfInput, type InputAccess } from "./input.js";
-import { laterChangesNotes } from "./later-changes.js";
+import { invariant, QuorateError } from "../../../base/errors/errors.ts";
+import { parseVault } from "../../../cluster-file/vault-url.ts";
+import { tapped } from "../blocks.ts";
+import type { Extraction } from "./extract.ts";
+import { listed, Unusable, type FoundFile } from "./found-file.ts";
+import { nameOfInput, type InputAccess } from "./input.ts";
+import { laterChangesNotes } from "./later-changes.ts";
 
 const form = "name it as s3://BUCKET/KEY, with the settings of a backup location after a ?";
 

@@ -1,8 +1,8 @@
 /** Turns a failure with the input into an error for the operator. */
-import { DamagedDatabase } from "../../../adapters/etcd/database/bolt-meta.js";
-import { QuorateError } from "../../../base/errors/errors.js";
-import { describeDamage } from "./choose-database.js";
-import { Unusable } from "./found-file.js";
+import { DamagedDatabase } from "../../../adapters/etcd/database/bolt-meta.ts";
+import { QuorateError } from "../../../base/errors/errors.ts";
+import { describeDamage } from "./choose-database.ts";
+import { Unusable } from "./found-file.ts";
 
 /** For the restore of a whole cluster, and for everything else. */
 export type InputErrorCode = "E_RESTORE_SOURCE" | "E_SNAPSHOT_FILE";

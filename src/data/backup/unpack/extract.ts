@@ -3,13 +3,13 @@ import { createReadStream } from "node:fs";
 import { join } from "node:path";
 import { pipeline, type Readable } from "node:stream";
 import { createGunzip } from "node:zlib";
-import { writeStream } from "../../../base/files/write-stream.js";
-import { peek } from "../../../base/files/first-bytes.js";
-import { roomIn } from "../../../base/files/free-space.js";
-import { visitTar, visitZip, type ArchiveEntry } from "./archive-entries.js";
-import { formBytes, formOf } from "./form.js";
-import { hasEtcdName, readHead, Unusable, type FoundFile } from "./found-file.js";
-import { Inflation } from "./inflation.js";
+import { writeStream } from "../../../base/files/write-stream.ts";
+import { peek } from "../../../base/files/first-bytes.ts";
+import { roomIn } from "../../../base/files/free-space.ts";
+import { visitTar, visitZip, type ArchiveEntry } from "./archive-entries.ts";
+import { formBytes, formOf } from "./form.ts";
+import { hasEtcdName, readHead, Unusable, type FoundFile } from "./found-file.ts";
+import { Inflation } from "./inflation.ts";
 
 export interface UnpackLimits {
   /** Of all archives and their entries together, uncompressed. */

@@ -1,10 +1,10 @@
 /** What an etcd must report after it has restored a file. */
-import { withBoltFile } from "../../../adapters/etcd/database/bolt-file.js";
-import { hashKvOf } from "../../../adapters/etcd/database/hash-kv.js";
-import { keyColumn, keyTableOf } from "../../keys/key-table.js";
-import type { Fingerprint } from "../fingerprint.js";
-import { snapshotContent, type SnapshotContent } from "../snapshot-content.js";
-import { demandEtcdBuckets } from "./database-file.js";
+import { withBoltFile } from "../../../adapters/etcd/database/bolt-file.ts";
+import { hashKvOf } from "../../../adapters/etcd/database/hash-kv.ts";
+import { keyColumn, keyTableOf } from "../../keys/key-table.ts";
+import type { Fingerprint } from "../fingerprint.ts";
+import { snapshotContent, type SnapshotContent } from "../snapshot-content.ts";
+import { demandEtcdBuckets } from "./database-file.ts";
 
 /** Reads every key. @throws DamagedDatabase */
 export const contentOfFile = (path: string): Fingerprint & Pick<SnapshotContent, "clusterVersion"> =>

@@ -1,13 +1,13 @@
 /** Finds the database or the member's data in a file, a folder or an archive. */
 import { readdir, stat } from "node:fs/promises";
 import { basename, dirname } from "node:path";
-import { isEncrypted } from "../../../base/files/first-bytes.js";
-import { filesOfFolder, memberDataIn, type MemberData } from "./data-folder.js";
-import type { Extraction } from "./extract.js";
-import { describeOther, formOf } from "./form.js";
-import { listed, readHead, Unusable, type FoundFile } from "./found-file.js";
-import { isUrl, type InputAccess } from "./input.js";
-import { laterChangesNotes } from "./later-changes.js";
+import { isEncrypted } from "../../../base/files/first-bytes.ts";
+import { filesOfFolder, memberDataIn, type MemberData } from "./data-folder.ts";
+import type { Extraction } from "./extract.ts";
+import { describeOther, formOf } from "./form.ts";
+import { listed, readHead, Unusable, type FoundFile } from "./found-file.ts";
+import { isUrl, type InputAccess } from "./input.ts";
+import { laterChangesNotes } from "./later-changes.ts";
 
 export interface Content {
   readonly content: FoundFile | MemberData;
@@ -18,7 +18,7 @@ export interface Content {
 /** @throws Unusable; QuorateError E_VAULT, E_BACKUP_KEY; errors of the file system */
 export async function findContent(input: string, extraction: Extraction, access: InputAccess = {}): Promise<Content> {
   if (isUrl(input)) {
-    const { file, notes } = await (await import("./download.js")).download(input, extraction, access);
+    const { file, notes } = await (await import("./download.ts")).download(input, extraction, access);
     return findInFile(file, notes, extraction, access);
   }
   const found = await stat(input);
@@ -41,7 +41,7 @@ async function findInFile(
   { keys }: InputAccess,
 ): Promise<Content> {
   const isSealed = isEncrypted(await readHead(given.path));
-  const file = isSealed ? await (await import("./decrypt.js")).decrypt(given, extraction, keys) : given;
+  const file = isSealed ? await (await import("./decrypt.ts")).decrypt(given, extraction, keys) : given;
   if (file.form === "database") return { content: file, isPacked: isSealed, notes };
   if (file.form !== "other") {
     const found = await findInArchive(file, extraction);

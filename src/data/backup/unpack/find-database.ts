@@ -1,15 +1,15 @@
 /** Chooses the database in the input, and checks it as far as the caller asks. Nothing is written but unpacked files. */
 import { stat } from "node:fs/promises";
 import { join } from "node:path";
-import { DamagedDatabase } from "../../../adapters/etcd/database/bolt-meta.js";
-import { digestBytes, endsWithDigest } from "../../../base/files/snapshot-digest.js";
-import { chooseDatabase, describeDamage, type ChosenDatabase, type Mend } from "./choose-database.js";
-import type { MemberData } from "./data-folder.js";
-import { checkDatabase, type CheckedDatabase } from "./database-file.js";
-import { Extraction, unpackLimits, type UnpackLimits } from "./extract.js";
-import { findContent } from "./find-content.js";
-import { Unusable, type FoundFile } from "./found-file.js";
-import { nameOfInput, type InputAccess } from "./input.js";
+import { DamagedDatabase } from "../../../adapters/etcd/database/bolt-meta.ts";
+import { digestBytes, endsWithDigest } from "../../../base/files/snapshot-digest.ts";
+import { chooseDatabase, describeDamage, type ChosenDatabase, type Mend } from "./choose-database.ts";
+import type { MemberData } from "./data-folder.ts";
+import { checkDatabase, type CheckedDatabase } from "./database-file.ts";
+import { Extraction, unpackLimits, type UnpackLimits } from "./extract.ts";
+import { findContent } from "./find-content.ts";
+import { Unusable, type FoundFile } from "./found-file.ts";
+import { nameOfInput, type InputAccess } from "./input.ts";
 
 export interface Demands extends InputAccess {
   /** digest: only a file with etcd's digest. copy: also a database that never had one. any: also a wrong digest. */

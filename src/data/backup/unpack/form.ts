@@ -2,8 +2,8 @@
  * Recognizes a file by its first bytes, since names say little after a disaster. file-type is wrong for a tar: it takes
  * one whose first entry is named `BM-etcd` for a picture.
  */
-import { DamagedDatabase, headBytes, metaIn } from "../../../adapters/etcd/database/bolt-meta.js";
-import { packingOf } from "../../../base/files/first-bytes.js";
+import { DamagedDatabase, headBytes, metaIn } from "../../../adapters/etcd/database/bolt-meta.ts";
+import { packingOf } from "../../../base/files/first-bytes.ts";
 
 export type Form = "database" | "gzip" | "zip" | "tar" | "other";
 

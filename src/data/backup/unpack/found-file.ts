@@ -1,8 +1,8 @@
 /** The files of a folder or an archive that may hold etcd's data. */
 import { open } from "node:fs/promises";
-import { QuorateError, type ErrorCode } from "../../../base/errors/errors.js";
-import type { Advised } from "../../../base/errors/remedy.js";
-import { formBytes, type Form } from "./form.js";
+import { QuorateError, type ErrorCode } from "../../../base/errors/errors.ts";
+import type { Advised } from "../../../base/errors/remedy.ts";
+import { formBytes, type Form } from "./form.ts";
 
 export interface FoundFile {
   /** Its path in the folder or archive. Outside text: never used to open or create a file. */

@@ -2,9 +2,9 @@
  * Notices early that an archive unpacks to far more than it can hold. A database may be packed a thousandfold, since its
  * values may be zeros. Of the rest, only the preallocated ends of write-ahead logs are, with 64 MB each.
  */
-import { DamagedDatabase, metaIn } from "../../../adapters/etcd/database/bolt-meta.js";
-import { mebibyte } from "../../../base/files/bounded-file.js";
-import { Unusable } from "./found-file.js";
+import { DamagedDatabase, metaIn } from "../../../adapters/etcd/database/bolt-meta.ts";
+import { mebibyte } from "../../../base/files/bounded-file.ts";
+import { Unusable } from "./found-file.ts";
 
 const freeBytes = 512 * mebibyte;
 const mostRatio = 200;

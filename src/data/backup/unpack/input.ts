@@ -1,9 +1,9 @@
 /** What `--snapshot` names: a path of this machine, or an object in S3. */
 import { basename, resolve } from "node:path";
-import type { Bucket } from "../../../adapters/vault/vault.js";
-import type { S3VaultSpec } from "../../../cluster-file/vault-url.js";
-import type { Transfer } from "../fetch.js";
-import type { StoreOptions } from "../store.js";
+import type { Bucket } from "../../../adapters/vault/vault.ts";
+import type { S3VaultSpec } from "../../../cluster-file/vault-url.ts";
+import type { Transfer } from "../fetch.ts";
+import type { StoreOptions } from "../store.ts";
 
 export interface InputAccess {
   /** For a file that is encrypted with age. */

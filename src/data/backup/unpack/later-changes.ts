@@ -1,5 +1,5 @@
 /** Gardener's etcd-backup-restore stores the changes after a `Full-…` snapshot in `Incr-…` files beside it. */
-import { listed } from "./found-file.js";
+import { listed } from "./found-file.ts";
 
 const pattern = /^(Full|Incr)-\d{1,19}-(\d{1,19})-\d/;
 

@@ -1,9 +1,9 @@
 /** What a member's write-ahead log has beyond its database. A snapshot has no log, so a restore loses that. */
 import { createReadStream } from "node:fs";
 import { posix } from "node:path";
-import type { LogEntry, RaftLog } from "../../../adapters/etcd/wal/raft-log.js";
-import type { LoggedRequest } from "../../../adapters/etcd/wal/requests.js";
-import { listed, type FoundFile } from "./found-file.js";
+import type { LogEntry, RaftLog } from "../../../adapters/etcd/wal/raft-log.ts";
+import type { LoggedRequest } from "../../../adapters/etcd/wal/requests.ts";
+import { listed, type FoundFile } from "./found-file.ts";
 
 export interface ReadLog {
   readonly log: RaftLog;
@@ -14,7 +14,7 @@ export interface ReadLog {
 /** @returns undefined without segments */
 export async function readLogAfter(segments: readonly FoundFile[], index: bigint): Promise<ReadLog | undefined> {
   if (segments.length === 0) return undefined;
-  const { requestIn } = await import("../../../adapters/etcd/wal/requests.js");
+  const { requestIn } = await import("../../../adapters/etcd/wal/requests.ts");
   const requests: LoggedRequest[] = [];
   const log = await readSegments(segments, (entry) => {
     // A new leader overwrites entries that were not committed.
@@ -31,7 +31,7 @@ export async function readSegments(
   onEntry: (entry: LogEntry) => void,
 ): Promise<RaftLog> {
   // Loaded here, since the messages of etcd's API take longer to load than a small snapshot takes to read.
-  const { readLog, segmentsAmong } = await import("../../../adapters/etcd/wal/read-log.js");
+  const { readLog, segmentsAmong } = await import("../../../adapters/etcd/wal/read-log.ts");
   const paths = new Map(segments.map(({ name, path }) => [posix.basename(name), path]));
   return readLog(
     segmentsAmong([...paths.keys()]),

@@ -1,12 +1,12 @@
 /** Opens the database in any form of input where it lies. Only an archive is unpacked first. */
-import { openBoltFile, type BoltFile } from "../../../adapters/etcd/database/bolt-file.js";
-import { DamagedDatabase } from "../../../adapters/etcd/database/bolt-meta.js";
-import { inWorkFolder } from "../../../base/files/work-folder.js";
-import type { OpenDatabase } from "../../keys/open-database.js";
-import { demandEtcdBuckets, demandUnchanged } from "./database-file.js";
-import { explained } from "./explained.js";
-import { findDatabase, type Demands } from "./find-database.js";
-import { withoutHostAdvice } from "./log-beyond.js";
+import { openBoltFile, type BoltFile } from "../../../adapters/etcd/database/bolt-file.ts";
+import { DamagedDatabase } from "../../../adapters/etcd/database/bolt-meta.ts";
+import { inWorkFolder } from "../../../base/files/work-folder.ts";
+import type { OpenDatabase } from "../../keys/open-database.ts";
+import { demandEtcdBuckets, demandUnchanged } from "./database-file.ts";
+import { explained } from "./explained.ts";
+import { findDatabase, type Demands } from "./find-database.ts";
+import { withoutHostAdvice } from "./log-beyond.ts";
 
 /**
  * @param input absolute path, as for `unpackSnapshot`

@@ -1,11 +1,11 @@
 /** Turns whatever holds an etcd database into a snapshot file. The input is only read. */
 import { mkdtemp, readdir, rm } from "node:fs/promises";
 import { join } from "node:path";
-import { makeSnapshot } from "./database-file.js";
-import type { UnpackLimits } from "./extract.js";
-import { findDatabase } from "./find-database.js";
-import { explained, type InputErrorCode } from "./explained.js";
-import type { InputAccess } from "./input.js";
+import { makeSnapshot } from "./database-file.ts";
+import type { UnpackLimits } from "./extract.ts";
+import { findDatabase } from "./find-database.ts";
+import { explained, type InputErrorCode } from "./explained.ts";
+import type { InputAccess } from "./input.ts";
 
 export interface UnpackOptions extends InputAccess {
   /** Accept a database whose pages are in order, although etcd's digest is missing or wrong. */

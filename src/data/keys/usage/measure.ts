@@ -1,13 +1,13 @@
 /** Measures a database file, or any set of keys. */
-import { viewOf } from "../../../adapters/etcd/database/byte-view.js";
-import { storeState } from "../../../adapters/etcd/database/mvcc.js";
-import { stopIfAborted } from "../../backup/failure.js";
-import { selectedKeys } from "../../kubernetes/selection.js";
-import type { KeySet } from "../key-set.js";
-import { keyColumn, keyTableOf } from "../key-table.js";
-import type { OpenDatabase } from "../open-database.js";
-import { Tally } from "./tally.js";
-import type { Usage, UsageChoice } from "./usage.js";
+import { viewOf } from "../../../adapters/etcd/database/byte-view.ts";
+import { storeState } from "../../../adapters/etcd/database/mvcc.ts";
+import { stopIfAborted } from "../../backup/failure.ts";
+import { selectedKeys } from "../../kubernetes/selection.ts";
+import type { KeySet } from "../key-set.ts";
+import { keyColumn, keyTableOf } from "../key-table.ts";
+import type { OpenDatabase } from "../open-database.ts";
+import { Tally } from "./tally.ts";
+import type { Usage, UsageChoice } from "./usage.ts";
 
 /** With the history that the file has. @throws DamagedDatabase; QuorateError E_USAGE */
 export async function usageOfDatabase(database: OpenDatabase, choice: UsageChoice): Promise<Usage> {

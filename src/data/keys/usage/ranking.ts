@@ -1,6 +1,6 @@
 /** Keeps the highest few of many items. Of equal ones the lower name wins, so the order of arrival does not matter. */
-import { bytesIn, compareAt, viewOf } from "../../../adapters/etcd/database/byte-view.js";
-import type { Amounts, NamedAmounts } from "./usage.js";
+import { bytesIn, compareAt, viewOf } from "../../../adapters/etcd/database/byte-view.ts";
+import type { Amounts, NamedAmounts } from "./usage.ts";
 
 export class Ranking {
   readonly #length: number;

@@ -1,6 +1,6 @@
 /** The requests that members have received between two readings of their metrics. Pure. */
-import type { MemberMetrics } from "../../../adapters/etcd/cluster.js";
-import type { Activity } from "./activity.js";
+import type { MemberMetrics } from "../../../adapters/etcd/cluster.ts";
+import type { Activity } from "./activity.ts";
 
 export interface TwoReadings {
   readonly endpoint: string;

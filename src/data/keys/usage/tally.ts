@@ -1,12 +1,12 @@
 /** Sums keys up by their prefixes. Its memory grows with the number of prefixes only. */
-import { bytesIn, viewOf } from "../../../adapters/etcd/database/byte-view.js";
-import { bytesOf } from "../../../adapters/etcd/keys/bytes.js";
-import { QuorateError } from "../../../base/errors/errors.js";
-import { parseObjectKey } from "../../kubernetes/object-key.js";
-import { selectionOf, type Selection } from "../../kubernetes/selection.js";
-import { NameTable } from "../name-table.js";
-import { Ranking } from "./ranking.js";
-import type { Amounts, NamedAmounts, Usage, UsageChoice } from "./usage.js";
+import { bytesIn, viewOf } from "../../../adapters/etcd/database/byte-view.ts";
+import { bytesOf } from "../../../adapters/etcd/keys/bytes.ts";
+import { QuorateError } from "../../../base/errors/errors.ts";
+import { parseObjectKey } from "../../kubernetes/object-key.ts";
+import { selectionOf, type Selection } from "../../kubernetes/selection.ts";
+import { NameTable } from "../name-table.ts";
+import { Ranking } from "./ranking.ts";
+import type { Amounts, NamedAmounts, Usage, UsageChoice } from "./usage.ts";
 
 const slash = 0x2f;
 const column = { keys: 0, bytes: 1, writes: 2, revisions: 3, storedBytes: 4 } as const;

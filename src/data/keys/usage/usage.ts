@@ -1,6 +1,6 @@
 /** Where the bytes of a database are. Bytes count keys and values, without what etcd and bbolt add to them. */
-import type { Bytes } from "../../../adapters/etcd/keys/bytes.js";
-import type { ObjectChoice } from "../../kubernetes/selection.js";
+import type { Bytes } from "../../../adapters/etcd/keys/bytes.ts";
+import type { ObjectChoice } from "../../kubernetes/selection.ts";
 
 export interface UsageChoice {
   /** Only the keys that begin with this; all by default. */

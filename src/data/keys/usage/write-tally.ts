@@ -1,12 +1,12 @@
 /** Sums the events of a watch up by prefix, by key, and by the writer of a Kubernetes object. */
-import { nameOf } from "../../../adapters/etcd/database/key-index.js";
-import { Event_EventType, type Event } from "../../../adapters/etcd/proto/kv.js";
-import { decodeObject } from "../../kubernetes/decode/decode-object.js";
-import { listAt, textAt } from "../../kubernetes/json.js";
-import { parseObjectKey, rootOf } from "../../kubernetes/object-key.js";
-import type { Activity, NamedWrites, ObjectWriter, Writes } from "./activity.js";
-import { Tally } from "./tally.js";
-import type { UsageChoice } from "./usage.js";
+import { nameOf } from "../../../adapters/etcd/database/key-index.ts";
+import { Event_EventType, type Event } from "../../../adapters/etcd/proto/kv.ts";
+import { decodeObject } from "../../kubernetes/decode/decode-object.ts";
+import { listAt, textAt } from "../../kubernetes/json.ts";
+import { parseObjectKey, rootOf } from "../../kubernetes/object-key.ts";
+import type { Activity, NamedWrites, ObjectWriter, Writes } from "./activity.ts";
+import { Tally } from "./tally.ts";
+import type { UsageChoice } from "./usage.ts";
 
 const mostNames = 100_000;
 /** An older entry is not from this write, which then changed no managed field. It allows for clocks that differ. */

@@ -1,8 +1,8 @@
-import { objectAt, parseJson, textAt, type JsonObject } from "../json.js";
-import { decodeMessage } from "./message.js";
-import { servedDefinition } from "./served-definition.js";
-import { storedFormOf, type Encryption } from "./stored-form.js";
-import { messageOf, typeTable } from "./type-table.js";
+import { objectAt, parseJson, textAt, type JsonObject } from "../json.ts";
+import { decodeMessage } from "./message.ts";
+import { servedDefinition } from "./served-definition.ts";
+import { storedFormOf, type Encryption } from "./stored-form.ts";
+import { messageOf, typeTable } from "./type-table.ts";
 
 export interface DecodedObject {
   /** As the API serves it, without `metadata.resourceVersion`. Secrets are not masked. undefined: see `problem`. */

@@ -1,10 +1,10 @@
 /** Changes single fields of a stored value. All others keep their bytes, also those that the table does not know. */
 import { BinaryWriter, WireType } from "@bufbuild/protobuf/wire";
-import { invariant } from "../../../base/errors/errors.js";
-import { isList, objectAt, parseJson, pathText, stringifyJson, without, type Json, type JsonPath } from "../json.js";
-import { protobufMagic, storedFormOf } from "./stored-form.js";
-import { messageOf, typeTable } from "./type-table.js";
-import { bytesAt, wireFields, wireMessage, type WireField } from "./wire.js";
+import { invariant } from "../../../base/errors/errors.ts";
+import { isList, objectAt, parseJson, pathText, stringifyJson, without, type Json, type JsonPath } from "../json.ts";
+import { protobufMagic, storedFormOf } from "./stored-form.ts";
+import { messageOf, typeTable } from "./type-table.ts";
+import { bytesAt, wireFields, wireMessage, type WireField } from "./wire.ts";
 
 export interface Edit {
   /** As in JSON. It leads through no inlined message, and into a map only to a string that is there. */

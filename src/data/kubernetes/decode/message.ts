@@ -1,9 +1,9 @@
 /** Gives for a message the JSON that Go's encoding/json gives for its struct. */
 import { BinaryReader, WireType } from "@bufbuild/protobuf/wire";
-import { integerOf, objectAt, pathText, type Json, type JsonPath } from "../json.js";
-import { conversionOf } from "./own-json.js";
-import { typeTable, type Field } from "./type-table.js";
-import { bytesAt, wireFields, type WireField } from "./wire.js";
+import { integerOf, objectAt, pathText, type Json, type JsonPath } from "../json.ts";
+import { conversionOf } from "./own-json.ts";
+import { typeTable, type Field } from "./type-table.ts";
+import { bytesAt, wireFields, type WireField } from "./wire.ts";
 
 interface Scalar {
   readonly wireType: WireType;

@@ -1,5 +1,5 @@
 /** The types whose JSON is not that of their fields, since Go has a `MarshalJSON` for them. */
-import { listAt, parseJson, textAt, valueAt, type Json, type JsonObject } from "../json.js";
+import { listAt, parseJson, textAt, valueAt, type Json, type JsonObject } from "../json.ts";
 
 /** @param isEmpty the message has no bytes */
 type Conversion = (fields: JsonObject, isEmpty: boolean) => Json;

@@ -1,5 +1,5 @@
 /** CustomResourceDefinitions are stored as v1beta1, which no API server has served since 1.22. */
-import { listAt, objectAt, valueAt, without, type Json, type JsonObject } from "../json.js";
+import { listAt, objectAt, valueAt, without, type Json, type JsonObject } from "../json.ts";
 
 /** The fields that v1beta1 has once for all versions, and their names in each version of v1. */
 const shared: Readonly<Record<string, string>> = {

@@ -1,5 +1,5 @@
 /** The forms in which kube-apiserver stores a value. Telling them apart needs no table of types. */
-import { bytesAt, wireFields } from "./wire.js";
+import { bytesAt, wireFields } from "./wire.ts";
 
 export interface Encryption {
   /** As in the EncryptionConfiguration: "aescbc", "aesgcm", "secretbox" or "kms". */

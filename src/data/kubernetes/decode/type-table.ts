@@ -1,5 +1,5 @@
 /** Kubernetes' messages, as scripts/import-kubernetes.mjs wrote them. The file is read at its first use. */
-import { packageText } from "../../../base/files/package-file.js";
+import { packageText } from "../../../base/files/package-file.ts";
 
 /**
  * name: as in JSON; "" for a message whose fields are inlined. type: a scalar of protobuf, or a message.

@@ -3,13 +3,13 @@
  * an IPAddress for each address. Without them it would give the same ones to the next Service.
  */
 import { randomUUID } from "node:crypto";
-import { KeyValue } from "../../../adapters/etcd/proto/kv.js";
-import { editedValue } from "../decode/edit-value.js";
-import { listAt, textAt } from "../json.js";
-import { keyOf } from "../object-key.js";
-import { deletionOf, readItem, readItems, type Item, type Sides } from "./item.js";
-import type { PlannedKey } from "./planned-key.js";
-import { addressText, includes, isIpv6Number, rangeOf, type Range } from "./ranges.js";
+import { KeyValue } from "../../../adapters/etcd/proto/kv.ts";
+import { editedValue } from "../decode/edit-value.ts";
+import { listAt, textAt } from "../json.ts";
+import { keyOf } from "../object-key.ts";
+import { deletionOf, readItem, readItems, type Item, type Sides } from "./item.ts";
+import type { PlannedKey } from "./planned-key.ts";
+import { addressText, includes, isIpv6Number, rangeOf, type Range } from "./ranges.ts";
 
 export interface Allocations {
   readonly portBitmap: Item | undefined;

@@ -2,9 +2,9 @@
  * A CronJob starts its last run since `status.lastScheduleTime` at once. That run may have taken place between the backup
  * and the deletion, and nothing in etcd tells any more.
  */
-import { textAt } from "../json.js";
-import { giveUp, isRestored, leaveOut, type Item } from "./item.js";
-import { controllerOf, endOfJob } from "./unwanted.js";
+import { textAt } from "../json.ts";
+import { giveUp, isRestored, leaveOut, type Item } from "./item.ts";
+import { controllerOf, endOfJob } from "./unwanted.ts";
 
 /** Keeps the restored CronJobs from repeating a run. @param now milliseconds since the epoch */
 export function fitCronJobs(items: readonly Item[], now: number): void {

@@ -1,7 +1,7 @@
 /** A custom resource needs its definition. One of a version that the definition lacks would break lists of its kind. */
-import { listAt, textAt } from "../json.js";
-import { keyOf } from "../object-key.js";
-import { deletionOf, giveUp, isRestored, readItem, type Item, type Sides } from "./item.js";
+import { listAt, textAt } from "../json.ts";
+import { keyOf } from "../object-key.ts";
+import { deletionOf, giveUp, isRestored, readItem, type Item, type Sides } from "./item.ts";
 
 const definitionResource = "customresourcedefinitions.apiextensions.k8s.io";
 

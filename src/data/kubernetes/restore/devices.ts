@@ -1,6 +1,6 @@
 /** The devices of a deleted ResourceClaim were released, and other claims may have them by now. */
-import { objectAt } from "../json.js";
-import { giveUp, isRestored, type Item } from "./item.js";
+import { objectAt } from "../json.ts";
+import { giveUp, isRestored, type Item } from "./item.ts";
 
 const ofAllocation: readonly string[] = ["allocation", "reservedFor", "devices"];
 

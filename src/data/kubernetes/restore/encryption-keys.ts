@@ -1,9 +1,9 @@
 /** One value that the API server cannot read makes lists of its kind fail, in all namespaces. */
-import { adviceWord } from "../../../base/errors/advice.js";
-import { QuorateError } from "../../../base/errors/errors.js";
-import { storedFormOf } from "../decode/stored-form.js";
-import { folderOf } from "../object-key.js";
-import { readItem, uidOf, type Item, type Sides } from "./item.js";
+import { adviceWord } from "../../../base/errors/advice.ts";
+import { QuorateError } from "../../../base/errors/errors.ts";
+import { storedFormOf } from "../decode/stored-form.ts";
+import { folderOf } from "../object-key.ts";
+import { readItem, uidOf, type Item, type Sides } from "./item.ts";
 
 /** The provider that stores values as they are. */
 const plain = "identity";

@@ -1,16 +1,16 @@
 /** An object while its restore is planned. */
-import type { ByHand } from "../../../base/errors/remedy.js";
-import { byHand } from "../../../base/errors/advice.js";
-import { advised } from "../../../base/errors/instructions.js";
-import type { KeyValue } from "../../../adapters/etcd/keys/api.js";
-import type { KeySet } from "../../keys/key-set.js";
-import { printCommand } from "../../keys/origin-command.js";
-import { decodeObject } from "../decode/decode-object.js";
-import type { Edit } from "../decode/edit-value.js";
-import type { Encryption } from "../decode/stored-form.js";
-import { textAt, type JsonObject } from "../json.js";
-import { parseObjectKey, type ObjectKey } from "../object-key.js";
-import type { RestoredObject } from "./restored-object.js";
+import type { ByHand } from "../../../base/errors/remedy.ts";
+import { byHand } from "../../../base/errors/advice.ts";
+import { advised } from "../../../base/errors/instructions.ts";
+import type { KeyValue } from "../../../adapters/etcd/keys/api.ts";
+import type { KeySet } from "../../keys/key-set.ts";
+import { printCommand } from "../../keys/origin-command.ts";
+import { decodeObject } from "../decode/decode-object.ts";
+import type { Edit } from "../decode/edit-value.ts";
+import type { Encryption } from "../decode/stored-form.ts";
+import { textAt, type JsonObject } from "../json.ts";
+import { parseObjectKey, type ObjectKey } from "../object-key.ts";
+import type { RestoredObject } from "./restored-object.ts";
 
 export interface Item extends ObjectKey {
   readonly key: string;

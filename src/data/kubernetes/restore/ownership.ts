@@ -1,7 +1,7 @@
 /** What became of each object's owners. The garbage collector deletes an object whose owners are all absent. */
-import { listAt, textAt, type Json } from "../json.js";
-import { pluralOf } from "../object-key.js";
-import { deletionOf, isRestored, leaveOut, type Item } from "./item.js";
+import { listAt, textAt, type Json } from "../json.ts";
+import { pluralOf } from "../object-key.ts";
+import { deletionOf, isRestored, leaveOut, type Item } from "./item.ts";
 
 export interface Owner {
   /** Of the reference in `metadata.ownerReferences`. */

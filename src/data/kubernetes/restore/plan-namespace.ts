@@ -1,25 +1,25 @@
 /** What it takes to bring the missing objects of one namespace back. Only reads. */
-import { KeyValue } from "../../../adapters/etcd/proto/kv.js";
-import type { KeySet } from "../../keys/key-set.js";
-import { editedValue } from "../decode/edit-value.js";
-import { pathText, textAt } from "../json.js";
-import { rootOf } from "../object-key.js";
-import { fitCronJobs } from "./cron-jobs.js";
-import { missingDefinitions } from "./definitions.js";
-import { releaseDevices } from "./devices.js";
-import { demandKeysInUse } from "./encryption-keys.js";
-import { giveUp, isRestored, leaveOut, shortfallsOf, type Item, type Shortfall, type Sides } from "./item.js";
-import { leaveOutOrphans, ownersOf, referencesOf } from "./ownership.js";
-import type { PlannedKey } from "./planned-key.js";
-import { outerOwners, readNamespace } from "./read-namespace.js";
-import type { NamespaceReport, RestoredObject } from "./restored-object.js";
-import { fitServices } from "./services.js";
-import { leaveOutVoidTokens } from "./tokens.js";
-import { editOwnership, uidChangesOf } from "./uids.js";
-import { isDerived, whyUnwanted } from "./unwanted.js";
-import { checkVolumes } from "./volumes.js";
-import { wavesOf } from "./waves.js";
-import { fitWorkloads } from "./workloads.js";
+import { KeyValue } from "../../../adapters/etcd/proto/kv.ts";
+import type { KeySet } from "../../keys/key-set.ts";
+import { editedValue } from "../decode/edit-value.ts";
+import { pathText, textAt } from "../json.ts";
+import { rootOf } from "../object-key.ts";
+import { fitCronJobs } from "./cron-jobs.ts";
+import { missingDefinitions } from "./definitions.ts";
+import { releaseDevices } from "./devices.ts";
+import { demandKeysInUse } from "./encryption-keys.ts";
+import { giveUp, isRestored, leaveOut, shortfallsOf, type Item, type Shortfall, type Sides } from "./item.ts";
+import { leaveOutOrphans, ownersOf, referencesOf } from "./ownership.ts";
+import type { PlannedKey } from "./planned-key.ts";
+import { outerOwners, readNamespace } from "./read-namespace.ts";
+import type { NamespaceReport, RestoredObject } from "./restored-object.ts";
+import { fitServices } from "./services.ts";
+import { leaveOutVoidTokens } from "./tokens.ts";
+import { editOwnership, uidChangesOf } from "./uids.ts";
+import { isDerived, whyUnwanted } from "./unwanted.ts";
+import { checkVolumes } from "./volumes.ts";
+import { wavesOf } from "./waves.ts";
+import { fitWorkloads } from "./workloads.ts";
 
 export interface NamespaceChoice {
   readonly namespace: string;

@@ -1,4 +1,4 @@
-import type { KeyValue } from "../../../adapters/etcd/keys/api.js";
+import type { KeyValue } from "../../../adapters/etcd/keys/api.ts";
 
 /** A key to write, and what the cluster has there. */
 export interface PlannedKey {

@@ -1,10 +1,10 @@
 /** Reads a namespace on both sides of its restore. */
-import { QuorateError } from "../../../base/errors/errors.js";
-import type { KeySet } from "../../keys/key-set.js";
-import { textAt } from "../json.js";
-import type { ObjectKey } from "../object-key.js";
-import { deletionOf, readItems, type Item, type Sides } from "./item.js";
-import { referencesOf } from "./ownership.js";
+import { QuorateError } from "../../../base/errors/errors.ts";
+import type { KeySet } from "../../keys/key-set.ts";
+import { textAt } from "../json.ts";
+import type { ObjectKey } from "../object-key.ts";
+import { deletionOf, readItems, type Item, type Sides } from "./item.ts";
+import { referencesOf } from "./ownership.ts";
 
 export interface NamespaceItems {
   /** With the Namespace, and without events. Those that the cluster has are marked. */

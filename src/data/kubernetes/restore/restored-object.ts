@@ -1,4 +1,4 @@
-import type { ObjectKey } from "../object-key.js";
+import type { ObjectKey } from "../object-key.ts";
 
 /** What the restore of a namespace does about one object. It has no data of the object. */
 export interface RestoredObject extends ObjectKey {

@@ -1,9 +1,9 @@
 /** A Service gets its addresses and node ports back, or free ones where another Service has them by now. */
-import { listAt, textAt, valueAt, type JsonPath } from "../json.js";
-import { addressObjectOf, bitmapWith, readAllocations, type Allocations } from "./allocations.js";
-import { giveUp, isRestored, readItems, type Item, type Sides } from "./item.js";
-import type { PlannedKey } from "./planned-key.js";
-import { addressNumber, addressText, freeIn, includes, isIpv6Number, type Range } from "./ranges.js";
+import { listAt, textAt, valueAt, type JsonPath } from "../json.ts";
+import { addressObjectOf, bitmapWith, readAllocations, type Allocations } from "./allocations.ts";
+import { giveUp, isRestored, readItems, type Item, type Sides } from "./item.ts";
+import type { PlannedKey } from "./planned-key.ts";
+import { addressNumber, addressText, freeIn, includes, isIpv6Number, type Range } from "./ranges.ts";
 
 /** Something that only one Service can have. */
 interface Scarce {

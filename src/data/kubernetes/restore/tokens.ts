@@ -1,6 +1,6 @@
 /** Kubernetes deletes the Secret with a ServiceAccount's token unless that very account exists. */
-import { textAt } from "../json.js";
-import { giveUp, isRestored, uidOf, type Item } from "./item.js";
+import { textAt } from "../json.ts";
+import { giveUp, isRestored, uidOf, type Item } from "./item.ts";
 
 const annotationOf = ({ json }: Item, field: "name" | "uid"): string =>
   textAt(json, "metadata", "annotations", `kubernetes.io/service-account.${field}`);

@@ -3,9 +3,9 @@
  * So an owner gets a UID that it has never seen.
  */
 import { randomUUID } from "node:crypto";
-import { listAt, objectAt, textAt, type JsonPath } from "../json.js";
-import { isRestored, uidOf, type Item } from "./item.js";
-import { isGone, referencesOf, restoredOwner, type Owners } from "./ownership.js";
+import { listAt, objectAt, textAt, type JsonPath } from "../json.ts";
+import { isRestored, uidOf, type Item } from "./item.ts";
+import { isGone, referencesOf, restoredOwner, type Owners } from "./ownership.ts";
 
 /** New UIDs by the stored ones. */
 export type UidChanges = ReadonlyMap<string, string>;

@@ -1,6 +1,6 @@
 /** The missing objects that are better not written, whatever became of their owners. */
-import { listAt, objectAt, textAt, valueAt, type Json } from "../json.js";
-import { deletionOf, type Item } from "./item.js";
+import { listAt, objectAt, textAt, valueAt, type Json } from "../json.ts";
+import { deletionOf, type Item } from "./item.ts";
 
 export interface Surroundings {
   /** The objects of the namespace at the chosen moment. */

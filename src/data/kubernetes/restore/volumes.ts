@@ -2,12 +2,12 @@
  * A claim without its volume is written all the same. It becomes `Lost`, and its pods wait; without it, a StatefulSet
  * would start them on a new, empty volume.
  */
-import { advised } from "../../../base/errors/instructions.js";
-import { adviceWord, byHand } from "../../../base/errors/advice.js";
-import { printCommand } from "../../keys/origin-command.js";
-import { textAt } from "../json.js";
-import { keyOf } from "../object-key.js";
-import { deletionOf, readItem, uidOf, type Item, type Sides } from "./item.js";
+import { advised } from "../../../base/errors/instructions.ts";
+import { adviceWord, byHand } from "../../../base/errors/advice.ts";
+import { printCommand } from "../../keys/origin-command.ts";
+import { textAt } from "../json.ts";
+import { keyOf } from "../object-key.ts";
+import { deletionOf, readItem, uidOf, type Item, type Sides } from "./item.ts";
 
 /** Also judges the claims that exist, since an earlier run may have written them. */
 export async function checkVolumes(items: readonly Item[], present: readonly Item[], sides: Sides): Promise<void> {

@@ -4,10 +4,10 @@
  * The Namespace comes last: until then the API server lets no controller create what is about to be written.
  * Each object has its own transaction, since Kubernetes takes a revision for the version of one object.
  */
-import { isRestored, type Item } from "./item.js";
-import { isGone, restoredOwner, type Owner, type Owners } from "./ownership.js";
-import { accountOf } from "./tokens.js";
-import type { UidChanges } from "./uids.js";
+import { isRestored, type Item } from "./item.ts";
+import { isGone, restoredOwner, type Owner, type Owners } from "./ownership.ts";
+import { accountOf } from "./tokens.ts";
+import type { UidChanges } from "./uids.ts";
 
 interface Place {
   readonly wave: number;

@@ -1,8 +1,8 @@
 /** What the deletion has ended outside of etcd: containers, and their hold on devices. */
-import { listAt, objectAt, textAt, valueAt } from "../json.js";
-import { keyOf } from "../object-key.js";
-import { isRestored, leaveOut, readItem, type Item, type Sides } from "./item.js";
-import { controllerOf, endOfJob } from "./unwanted.js";
+import { listAt, objectAt, textAt, valueAt } from "../json.ts";
+import { keyOf } from "../object-key.ts";
+import { isRestored, leaveOut, readItem, type Item, type Sides } from "./item.ts";
+import { controllerOf, endOfJob } from "./unwanted.ts";
 
 const isUnfinishedPod = (item: Item): boolean =>
   item.resource === "pods" && !["Succeeded", "Failed"].includes(textAt(item.json, "status", "phase"));

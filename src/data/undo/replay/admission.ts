@@ -3,14 +3,14 @@
  * that applied an entry, so what only older releases let through is unlikely, and not ruled out. The quota refuses
  * nothing here: etcd applies a logged write that exceeds it, although the client gets an error.
  */
-import type { Restrictions } from "../../../adapters/etcd/database/restrictions.js";
-import type { Sender, SentRequest } from "../../../adapters/etcd/wal/key-requests.js";
-import { Alarms } from "./alarms.js";
-import { all, both, either, known, likely, no, not, some, unlikely, yes, type Chance } from "./chance.js";
-import { branchesOf, type Operation } from "./operation.js";
-import type { Outline } from "./outline.js";
-import { Rights } from "./rights.js";
-import { Switches } from "./switches.js";
+import type { Restrictions } from "../../../adapters/etcd/database/restrictions.ts";
+import type { Sender, SentRequest } from "../../../adapters/etcd/wal/key-requests.ts";
+import { Alarms } from "./alarms.ts";
+import { all, both, either, known, likely, no, not, some, unlikely, yes, type Chance } from "./chance.ts";
+import { branchesOf, type Operation } from "./operation.ts";
+import type { Outline } from "./outline.ts";
+import { Rights } from "./rights.ts";
+import { Switches } from "./switches.ts";
 
 /** @returns the keys that the WAL has given this lease, and whether each still has it */
 export type KeysOfLease = (lease: bigint) => readonly (readonly [key: string, hasIt: Chance])[];

@@ -1,8 +1,8 @@
 /** The alarms at each entry of a WAL (server/etcdserver/apply: uber_applier.go, capped.go, corrupt.go). */
-import { AlarmType, type AlarmMember } from "../../../adapters/etcd/proto/rpc.js";
-import { both, either, guessed, likely, no, some, unlikely, yes, type Chance } from "./chance.js";
-import type { Outline } from "./outline.js";
-import { Switches } from "./switches.js";
+import { AlarmType, type AlarmMember } from "../../../adapters/etcd/proto/rpc.ts";
+import { both, either, guessed, likely, no, some, unlikely, yes, type Chance } from "./chance.ts";
+import type { Outline } from "./outline.ts";
+import { Switches } from "./switches.ts";
 
 /** etcd raises NOSPACE again for each write that does not fit, so an early entry may repeat one from before the WAL. */
 const earlyEntries = 100n;

@@ -2,10 +2,10 @@
  * An API server of Kubernetes compares only a revision that the key has had. So its requests show which of the earlier
  * ones etcd has applied, and at which entries of the WAL revisions were made.
  */
-import { larger, smaller } from "./chance.js";
-import { demandedRevision, type KeyState } from "./key-state.js";
-import type { KeyTrack } from "./key-track.js";
-import type { Operation } from "./operation.js";
+import { larger, smaller } from "./chance.ts";
+import { demandedRevision, type KeyState } from "./key-state.ts";
+import type { KeyTrack } from "./key-track.ts";
+import type { Operation } from "./operation.ts";
 
 export interface ApiServerRead {
   readonly key: string;

@@ -1,8 +1,8 @@
 /** Guesses how users and roles were before the first change of each in a WAL. */
-import type { LoggedAuthChange } from "../../../adapters/etcd/wal/key-requests.js";
-import { lostGrantsSwitch, roleSwitch, type Turn } from "./auth-switches.js";
-import { likely, no, unlikely, type Chance } from "./chance.js";
-import type { AuthEpoch } from "./outline.js";
+import type { LoggedAuthChange } from "../../../adapters/etcd/wal/key-requests.ts";
+import { lostGrantsSwitch, roleSwitch, type Turn } from "./auth-switches.ts";
+import { likely, no, unlikely, type Chance } from "./chance.ts";
+import type { AuthEpoch } from "./outline.ts";
 
 /**
  * @param stored the revision of users and roles in the database

@@ -1,6 +1,6 @@
 /** etcd refuses a request whose credentials were checked before the last change of users or roles. */
-import { larger, likely, no, smaller, yes, type Chance } from "./chance.js";
-import type { Outline } from "./outline.js";
+import { larger, likely, no, smaller, yes, type Chance } from "./chance.ts";
+import type { Outline } from "./outline.ts";
 
 /** A client whose token is refused logs in again, so one of this many requests has the current revision. */
 const enoughRequests = 20;

@@ -1,8 +1,8 @@
 /** Users, roles and their grants as switches, and the ones that each change turns (server/auth/store.go). */
-import type { StoredAuth } from "../../../adapters/etcd/database/stored-auth.js";
-import type { LoggedAuthChange } from "../../../adapters/etcd/wal/key-requests.js";
-import type { Grant } from "../../../cluster-file/grant.js";
-import type { KeyRange } from "../history.js";
+import type { StoredAuth } from "../../../adapters/etcd/database/stored-auth.ts";
+import type { LoggedAuthChange } from "../../../adapters/etcd/wal/key-requests.ts";
+import type { Grant } from "../../../cluster-file/grant.ts";
+import type { KeyRange } from "../history.ts";
 
 export type Access = "read" | "write";
 

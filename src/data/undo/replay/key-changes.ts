@@ -1,7 +1,7 @@
 /** Reads the likeliest changes of one key from its track, and marks them with what else may have happened. */
-import type { Change, HistorySource, Value } from "../history.js";
-import type { LoggedPut } from "./key-state.js";
-import type { Edge, KeyTrack, Layer, Possibility } from "./key-track.js";
+import type { Change, HistorySource, Value } from "../history.ts";
+import type { LoggedPut } from "./key-state.ts";
+import type { Edge, KeyTrack, Layer, Possibility } from "./key-track.ts";
 
 export interface KeyStep {
   readonly position: bigint;

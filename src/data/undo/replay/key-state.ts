@@ -1,7 +1,7 @@
 /** One state that a key may be in, and the answers that it gives to comparisons. */
-import type { KeyValue } from "../../../adapters/etcd/keys/api.js";
-import { Compare_CompareResult, Compare_CompareTarget, type Compare } from "../../../adapters/etcd/proto/rpc.js";
-import { known, larger, likely, no, smaller, type Chance } from "./chance.js";
+import type { KeyValue } from "../../../adapters/etcd/keys/api.ts";
+import { Compare_CompareResult, Compare_CompareTarget, type Compare } from "../../../adapters/etcd/proto/rpc.ts";
+import { known, larger, likely, no, smaller, type Chance } from "./chance.ts";
 
 /** A put in the WAL has stored this for a key whose history is kept. */
 export interface LoggedPut {

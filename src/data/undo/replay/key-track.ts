@@ -1,6 +1,6 @@
 /** The states that one key may be in after the requests so far, and the moves that lead to them. */
-import { guessed, type Chance } from "./chance.js";
-import { joined, type KeyState } from "./key-state.js";
+import { guessed, type Chance } from "./chance.ts";
+import { joined, type KeyState } from "./key-state.ts";
 
 export interface Possibility {
   state: KeyState;

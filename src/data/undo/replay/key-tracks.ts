@@ -1,8 +1,8 @@
 /** The tracks of all keys that the requests of a WAL have named so far. */
-import { isInRange, type KeyRange, type Subject } from "../history.js";
-import { known, likely, no, type Chance } from "./chance.js";
-import { absent, older, type KeyState } from "./key-state.js";
-import { KeyTrack, type Move } from "./key-track.js";
+import { isInRange, type KeyRange, type Subject } from "../history.ts";
+import { known, likely, no, type Chance } from "./chance.ts";
+import { absent, older, type KeyState } from "./key-state.ts";
+import { KeyTrack, type Move } from "./key-track.ts";
 
 /** Each new key is compared with the ranges that are remembered. */
 const mostRanges = 100;

@@ -1,11 +1,11 @@
 /** Turns the outcomes of one request into moves between the states of one key. */
-import type { ValueBudget } from "../value-budget.js";
-import { both, larger, likely, no, unlikely, yes, type Chance } from "./chance.js";
-import type { KeyState } from "./key-state.js";
-import type { Move, Possibility } from "./key-track.js";
-import { deleted } from "./key-tracks.js";
-import type { Put } from "./operation.js";
-import type { Outcome } from "./outcomes.js";
+import type { ValueBudget } from "../value-budget.ts";
+import { both, larger, likely, no, unlikely, yes, type Chance } from "./chance.ts";
+import type { KeyState } from "./key-state.ts";
+import type { Move, Possibility } from "./key-track.ts";
+import { deleted } from "./key-tracks.ts";
+import type { Put } from "./operation.ts";
+import type { Outcome } from "./outcomes.ts";
 
 export interface Writing {
   readonly index: bigint;

@@ -1,7 +1,7 @@
 /** A request for keys, with its keys as names. */
-import { nameOf } from "../../../adapters/etcd/database/key-index.js";
-import type { Compare, PutRequest, RequestOp } from "../../../adapters/etcd/proto/rpc.js";
-import type { KeyRange } from "../history.js";
+import { nameOf } from "../../../adapters/etcd/database/key-index.ts";
+import type { Compare, PutRequest, RequestOp } from "../../../adapters/etcd/proto/rpc.ts";
+import type { KeyRange } from "../history.ts";
 
 export interface Condition {
   readonly range: KeyRange;

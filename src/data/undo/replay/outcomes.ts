@@ -2,10 +2,10 @@
  * Follows a request through its branches (server/etcdserver/txn). etcd decides all comparisons, also the nested ones,
  * and checks the operations on that path, before it writes. One failed check refuses the whole request.
  */
-import { isInRange } from "../history.js";
-import { both, either, no, not, unlikely, yes, type Chance } from "./chance.js";
-import { demandedRevision } from "./key-state.js";
-import type { Condition, Delete, Operation, Put, Read, Transaction } from "./operation.js";
+import { isInRange } from "../history.ts";
+import { both, either, no, not, unlikely, yes, type Chance } from "./chance.ts";
+import { demandedRevision } from "./key-state.ts";
+import type { Condition, Delete, Operation, Put, Read, Transaction } from "./operation.ts";
 
 export interface Judge {
   holds(condition: Condition): Chance;

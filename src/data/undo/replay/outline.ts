@@ -1,8 +1,8 @@
 /** The first reading of a WAL finds its committed entries, and the changes of alarms, leases, users and roles. */
-import { keyRequestIn, type SentRequest } from "../../../adapters/etcd/wal/key-requests.js";
-import type { LogEntry, RaftLog } from "../../../adapters/etcd/wal/raft-log.js";
-import { stopIfAborted } from "../../backup/failure.js";
-import { larger, smaller } from "./chance.js";
+import { keyRequestIn, type SentRequest } from "../../../adapters/etcd/wal/key-requests.ts";
+import type { LogEntry, RaftLog } from "../../../adapters/etcd/wal/raft-log.ts";
+import { stopIfAborted } from "../../backup/failure.ts";
+import { larger, smaller } from "./chance.ts";
 
 export type LogReader = (onEntry: (entry: LogEntry) => void) => Promise<RaftLog>;
 

@@ -1,9 +1,9 @@
 /** What each user may do at each entry of a WAL (server/auth: store.go, range_perm_cache.go). */
-import type { Restrictions } from "../../../adapters/etcd/database/restrictions.js";
-import type { LoggedAuthChange, Sender } from "../../../adapters/etcd/wal/key-requests.js";
-import type { KeyRange } from "../history.js";
-import { beforeChanges } from "./auth-beginning.js";
-import { AuthRevision } from "./auth-revision.js";
+import type { Restrictions } from "../../../adapters/etcd/database/restrictions.ts";
+import type { LoggedAuthChange, Sender } from "../../../adapters/etcd/wal/key-requests.ts";
+import type { KeyRange } from "../history.ts";
+import { beforeChanges } from "./auth-beginning.ts";
+import { AuthRevision } from "./auth-revision.ts";
 import {
   accesses,
   AuthNames,
@@ -16,10 +16,10 @@ import {
   roleSwitch,
   userSwitch,
   type Access,
-} from "./auth-switches.js";
-import { all, both, either, known, likely, no, not, some, unlikely, yes, type Chance } from "./chance.js";
-import type { Outline } from "./outline.js";
-import { Switches } from "./switches.js";
+} from "./auth-switches.ts";
+import { all, both, either, known, likely, no, not, some, unlikely, yes, type Chance } from "./chance.ts";
+import type { Outline } from "./outline.ts";
+import { Switches } from "./switches.ts";
 
 interface Permit extends KeyRange {
   readonly chance: Chance;

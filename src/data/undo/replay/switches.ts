@@ -2,7 +2,7 @@
  * A switch is something that requests turn on and off, such as an alarm, a lease or a user's role. After the last such
  * request, it is as the database has it. Before the first, it was probably the opposite of what that request asks for.
  */
-import { both, either, guessed, known, likely, no, not, unlikely, type Chance } from "./chance.js";
+import { both, either, guessed, known, likely, no, not, unlikely, type Chance } from "./chance.ts";
 
 export interface Knowledge {
   /** Every switch was off before the first request. */

@@ -4,8 +4,8 @@
  * later requests or the database rule them out.
  * Where there is a database to begin with, a recovery lets etcd itself replay the requests instead.
  */
-import type { Restrictions } from "../../../adapters/etcd/database/restrictions.js";
-import type { Sender, SentRequest } from "../../../adapters/etcd/wal/key-requests.js";
+import type { Restrictions } from "../../../adapters/etcd/database/restrictions.ts";
+import type { Sender, SentRequest } from "../../../adapters/etcd/wal/key-requests.ts";
 import {
   isInRange,
   stateAfter,
@@ -15,19 +15,19 @@ import {
   type KeyRange,
   type Step,
   type Value,
-} from "../history.js";
-import type { HistoryReading } from "../stored-history.js";
-import { Admission } from "./admission.js";
-import { apiServerRead, ApiServerReads } from "./api-server-reads.js";
-import { all, both, guessed, isKnown, known, larger, likely, no, some, unlikely, yes, type Chance } from "./chance.js";
-import { stepsOfKey } from "./key-changes.js";
-import { absent, answerOf, type KeyState } from "./key-state.js";
-import type { KeyTrack, Move } from "./key-track.js";
-import { deleted, KeyTracks } from "./key-tracks.js";
-import { costOfApplying, costOfRefusing, Moves } from "./moves.js";
-import { operationOf, type Condition, type Operation, type Put, type Read } from "./operation.js";
-import { outcomesOf, reachOf, type Judge } from "./outcomes.js";
-import type { Outline } from "./outline.js";
+} from "../history.ts";
+import type { HistoryReading } from "../stored-history.ts";
+import { Admission } from "./admission.ts";
+import { apiServerRead, ApiServerReads } from "./api-server-reads.ts";
+import { all, both, guessed, isKnown, known, larger, likely, no, some, unlikely, yes, type Chance } from "./chance.ts";
+import { stepsOfKey } from "./key-changes.ts";
+import { absent, answerOf, type KeyState } from "./key-state.ts";
+import type { KeyTrack, Move } from "./key-track.ts";
+import { deleted, KeyTracks } from "./key-tracks.ts";
+import { costOfApplying, costOfRefusing, Moves } from "./moves.ts";
+import { operationOf, type Condition, type Operation, type Put, type Read } from "./operation.ts";
+import { outcomesOf, reachOf, type Judge } from "./outcomes.ts";
+import type { Outline } from "./outline.ts";
 
 export interface Replaying extends HistoryReading {
   readonly source: HistorySource;

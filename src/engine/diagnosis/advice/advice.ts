@@ -1,12 +1,12 @@
 /** Advice, and functions to create it. */
-import { byHand, unlessKept } from "../../../base/errors/advice.js";
-import type { Instructions, Remedy } from "../../../base/errors/remedy.js";
-import { platformAt } from "../../../platforms/every-platform.js";
-import { instructionsFor } from "../../../platforms/instructions.js";
-import type { Platform } from "../../../platforms/platform.js";
-import type { Site } from "../../../platforms/site.js";
-import type { Cause } from "../../observe/verdict.js";
-import type { AdvisedCluster, AdvisedMember } from "./input.js";
+import { byHand, unlessKept } from "../../../base/errors/advice.ts";
+import type { Instructions, Remedy } from "../../../base/errors/remedy.ts";
+import { platformAt } from "../../../platforms/every-platform.ts";
+import { instructionsFor } from "../../../platforms/instructions.ts";
+import type { Platform } from "../../../platforms/platform.ts";
+import type { Site } from "../../../platforms/site.ts";
+import type { Cause } from "../../observe/verdict.ts";
+import type { AdvisedCluster, AdvisedMember } from "./input.ts";
 
 /** `remedies`, `steps` and `commands` are those of `do`. Advice that only `adopt` gives has none. */
 export interface Advice extends Partial<Omit<Instructions, "next">> {

@@ -1,19 +1,19 @@
 /** What is wrong or risky with a cluster now. Pure: the same cluster gets the same advice, the most severe first. */
-import { isOfNode } from "../judges/every-judge.js";
-import { inWords, platformIn, siteIn, type Advice, type Check, type Draft } from "./advice.js";
-import type { AdvisedCluster } from "./input.js";
-import { backups } from "./checks/backups.js";
-import { database } from "./checks/database.js";
-import { exposure } from "./checks/exposure.js";
-import { quorumAndMembers } from "./checks/quorum.js";
-import { reach } from "./checks/reach.js";
-import { restore } from "./checks/restore.js";
-import { settings } from "./checks/settings.js";
-import { timing } from "./checks/timing.js";
-import { upkeep } from "./checks/upkeep.js";
-import { versions } from "./checks/versions.js";
+import { isOfNode } from "../judges/every-judge.ts";
+import { inWords, platformIn, siteIn, type Advice, type Check, type Draft } from "./advice.ts";
+import type { AdvisedCluster } from "./input.ts";
+import { backups } from "./checks/backups.ts";
+import { database } from "./checks/database.ts";
+import { exposure } from "./checks/exposure.ts";
+import { quorumAndMembers } from "./checks/quorum.ts";
+import { reach } from "./checks/reach.ts";
+import { restore } from "./checks/restore.ts";
+import { settings } from "./checks/settings.ts";
+import { timing } from "./checks/timing.ts";
+import { upkeep } from "./checks/upkeep.ts";
+import { versions } from "./checks/versions.ts";
 
-export type { Advice } from "./advice.js";
+export type { Advice } from "./advice.ts";
 
 const judges: readonly Check[] = [
   quorumAndMembers,

@@ -1,6 +1,6 @@
 /** What a backup would not survive or not bring back, and readable copies beside encrypted backups. Pure. */
-import { byHand, command, namesText, withFile, withoutFile } from "../../../base/errors/advice.js";
-import type { Draft } from "./advice.js";
+import { byHand, command, namesText, withFile, withoutFile } from "../../../base/errors/advice.ts";
+import type { Draft } from "./advice.ts";
 
 /** Where one backup location lies. */
 export type LocationPlace =

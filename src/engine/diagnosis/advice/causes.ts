@@ -1,6 +1,6 @@
 /** Advice that reports a symptom gets its cause from doctor's judges, so that both name the same. Pure. */
-import type { Finding } from "../finding.js";
-import type { Advice } from "./advice.js";
+import type { Finding } from "../finding.ts";
+import type { Advice } from "./advice.ts";
 
 const ofSpace = ["no-compaction", "rewritten-keys", "live-data", "free-pages", "alarm-armed"];
 

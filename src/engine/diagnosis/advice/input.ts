@@ -2,14 +2,14 @@
  * The input for advice: a cluster at one instant, whether quorate built it or not. Any value may be unknown
  * (undefined), and an unknown value is never reported as a problem.
  */
-import type { Reachable, ServiceFact, UnitFact } from "../../../adapters/host/host.js";
-import type { ListedMember, MemberStatus } from "../../../adapters/etcd/cluster.js";
-import type { BackupState } from "../../../data/backup/state.js";
-import type { Site } from "../../../platforms/site.js";
-import type { Unseen } from "../../observe/observation.js";
-import type { ClusterVerdict } from "../../observe/verdict.js";
-import type { CertificateCheck } from "../../../adapters/pki/authority.js";
-import type { SupervisorKind } from "../../../adapters/host/places/supervisor.js";
+import type { Reachable, ServiceFact, UnitFact } from "../../../adapters/host/host.ts";
+import type { ListedMember, MemberStatus } from "../../../adapters/etcd/cluster.ts";
+import type { BackupState } from "../../../data/backup/state.ts";
+import type { Site } from "../../../platforms/site.ts";
+import type { Unseen } from "../../observe/observation.ts";
+import type { ClusterVerdict } from "../../observe/verdict.ts";
+import type { CertificateCheck } from "../../../adapters/pki/authority.ts";
+import type { SupervisorKind } from "../../../adapters/host/places/supervisor.ts";
 
 export interface AdvisedCluster {
   /** Milliseconds since the epoch. */

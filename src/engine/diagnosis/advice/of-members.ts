@@ -1,10 +1,10 @@
 /** Converts what members report to the input for advice. Pure. */
-import type { MemberListing } from "../../../adapters/etcd/cluster.js";
-import type { Reachable } from "../../../adapters/host/host.js";
-import type { EndpointObservation, ServingEndpoint } from "../../observe/observation.js";
-import type { SeenMembers } from "../../observe/identify-members.js";
-import { freshest, readListing } from "../../observe/member-list.js";
-import type { AdvisedCluster, AdvisedFile, AdvisedMember } from "./input.js";
+import type { MemberListing } from "../../../adapters/etcd/cluster.ts";
+import type { Reachable } from "../../../adapters/host/host.ts";
+import type { EndpointObservation, ServingEndpoint } from "../../observe/observation.ts";
+import type { SeenMembers } from "../../observe/identify-members.ts";
+import { freshest, readListing } from "../../observe/member-list.ts";
+import type { AdvisedCluster, AdvisedFile, AdvisedMember } from "./input.ts";
 
 const dayMs = 86_400_000;
 

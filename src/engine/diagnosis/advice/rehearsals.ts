@@ -1,10 +1,10 @@
 /** Repairs that would not work, and a restore that nobody has tried lately. */
-import type { Rehearsal } from "../../../adapters/records/rehearsal.js";
-import { byHand, quorate, withBlank } from "../../../base/errors/advice.js";
-import type { Command } from "../../../base/errors/remedy.js";
-import { hasClusterFile, type Connection } from "../../../cluster-file/connection.js";
-import { siteOfCluster } from "../../../platforms/of-cluster.js";
-import { inWords, type Advice, type Draft } from "./advice.js";
+import type { Rehearsal } from "../../../adapters/records/rehearsal.ts";
+import { byHand, quorate, withBlank } from "../../../base/errors/advice.ts";
+import type { Command } from "../../../base/errors/remedy.ts";
+import { hasClusterFile, type Connection } from "../../../cluster-file/connection.ts";
+import { siteOfCluster } from "../../../platforms/of-cluster.ts";
+import { inWords, type Advice, type Draft } from "./advice.ts";
 
 export interface AdvisedRehearsals {
   /** Milliseconds since the epoch. */

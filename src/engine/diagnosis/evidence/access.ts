@@ -1,13 +1,13 @@
 /** What advised commands must repeat to reach a cluster. Pure. */
-import { adviceWord, wordsOfFlags } from "../../../base/errors/advice.js";
-import { connectionFlags, hasClusterFile, type Connection } from "../../../cluster-file/connection.js";
-import type { Login } from "../../../cluster-file/login.js";
-import { wasFound } from "../../../cluster-file/target.js";
-import type { StoreOptions } from "../../../data/backup/store.js";
-import { issuerOf, kubectlWordsOfFile } from "../../../platforms/of-cluster.js";
-import type { Access } from "./cluster-evidence.js";
-import { storeWords } from "../../../data/backup/store-words.js";
-import type { Invocation } from "../../../base/errors/advised-command.js";
+import { adviceWord, wordsOfFlags } from "../../../base/errors/advice.ts";
+import { connectionFlags, hasClusterFile, type Connection } from "../../../cluster-file/connection.ts";
+import type { Login } from "../../../cluster-file/login.ts";
+import { wasFound } from "../../../cluster-file/target.ts";
+import type { StoreOptions } from "../../../data/backup/store.ts";
+import { issuerOf, kubectlWordsOfFile } from "../../../platforms/of-cluster.ts";
+import type { Access } from "./cluster-evidence.ts";
+import { storeWords } from "../../../data/backup/store-words.ts";
+import type { Invocation } from "../../../base/errors/advised-command.ts";
 
 export const accessToFiles: Access = { kind: "files", flags: "" };
 

@@ -1,5 +1,5 @@
 /** What the members' ports show. Types only. */
-import type { LeafCertificate } from "../../../base/tls/certificate.js";
+import type { LeafCertificate } from "../../../base/tls/certificate.ts";
 
 export type ApiEvidence = StatusEvidence | Silence;
 

@@ -1,8 +1,8 @@
 /** Certificates as evidence. Pure. */
 import type { X509Certificate } from "node:crypto";
-import type { CertificateEvidence } from "./api-evidence.js";
-import { commonNameIn, keyTypeOf, usagesOf } from "../../../base/tls/certificate.js";
-import { namesToMatch } from "../../../base/tls/names.js";
+import type { CertificateEvidence } from "./api-evidence.ts";
+import { commonNameIn, keyTypeOf, usagesOf } from "../../../base/tls/certificate.ts";
+import { namesToMatch } from "../../../base/tls/names.ts";
 
 export function described(certificate: X509Certificate): CertificateEvidence {
   const { subject, issuer, validFrom, validTo } = certificate;

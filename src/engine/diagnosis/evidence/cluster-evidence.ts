@@ -3,12 +3,12 @@
  * Every part is optional, and a missing part is unknown. Times are milliseconds since the epoch, and IDs are lower-case
  * hex. It holds no value of a key, no private key and no password.
  */
-import type { MemberList } from "../../../cluster-file/member-list.js";
-import type { Remedy, Sudo } from "../../../base/errors/remedy.js";
-import type { ConfigFile, Issuer, Origin } from "../../../platforms/site.js";
-import type { TriedEdits } from "../../observe/settings/edits/tried.js";
-import type { ClusterVerdict } from "../../observe/verdict.js";
-import type { Wreck } from "../../triage/wreck.js";
+import type { MemberList } from "../../../cluster-file/member-list.ts";
+import type { Remedy, Sudo } from "../../../base/errors/remedy.ts";
+import type { ConfigFile, Issuer, Origin } from "../../../platforms/site.ts";
+import type { TriedEdits } from "../../observe/settings/edits/tried.ts";
+import type { ClusterVerdict } from "../../observe/verdict.ts";
+import type { Wreck } from "../../triage/wreck.ts";
 import type {
   ApiEvidence,
   CertificateEvidence,
@@ -16,18 +16,18 @@ import type {
   MetricsEvidence,
   ServedEvidence,
   UsageEvidence,
-} from "./api-evidence.js";
-import type { DataEvidence } from "./data-evidence.js";
-import type { HostEvidence } from "./host-evidence.js";
+} from "./api-evidence.ts";
+import type { DataEvidence } from "./data-evidence.ts";
+import type { HostEvidence } from "./host-evidence.ts";
 import type {
   ComparedEvidence,
   InstallationEvidence,
   LoginEvidence,
   ServiceEvidence,
-} from "./installation-evidence.js";
-import type { ClientLogEvidence, LogEvidence } from "./log-evidence.js";
-import type { UnsafeData } from "../../../cluster-file/unsafe-data.js";
-import type { RequestedStop } from "../../observe/requested-stop.js";
+} from "./installation-evidence.ts";
+import type { ClientLogEvidence, LogEvidence } from "./log-evidence.ts";
+import type { UnsafeData } from "../../../cluster-file/unsafe-data.ts";
+import type { RequestedStop } from "../../observe/requested-stop.ts";
 
 export interface ClusterEvidence {
   /** When the collection ended. */

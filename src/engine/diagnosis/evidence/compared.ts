@@ -2,18 +2,18 @@
  * What the members' answers and files say about each other. A cluster may have these faults while all members serve, so
  * every verdict asks for them, before it loads the rest of the evidence. Pure.
  */
-import { specBehind } from "../../../cluster-file/connection.js";
-import type { MemberSpec, Spec } from "../../../cluster-file/spec.js";
-import { identityOnDisk, otherOwner } from "../../observe/data-owner.js";
-import { isFounder, replacedData } from "../../observe/founded-anew.js";
-import { freshest, readListing } from "../../observe/member-list.js";
-import { reachableHost, type Observation } from "../../observe/observation.js";
-import { isLeftBehind, isOldMember, latestRecovery } from "../../observe/recovery-record.js";
-import { restoreFacts } from "../../observe/restore-facts.js";
-import { doRevisionsDiffer } from "../../observe/revisions.js";
-import type { ClusterEvidence } from "./cluster-evidence.js";
-import type { ComparedEvidence } from "./installation-evidence.js";
-import type { Answers } from "./of-observation.js";
+import { specBehind } from "../../../cluster-file/connection.ts";
+import type { MemberSpec, Spec } from "../../../cluster-file/spec.ts";
+import { identityOnDisk, otherOwner } from "../../observe/data-owner.ts";
+import { isFounder, replacedData } from "../../observe/founded-anew.ts";
+import { freshest, readListing } from "../../observe/member-list.ts";
+import { reachableHost, type Observation } from "../../observe/observation.ts";
+import { isLeftBehind, isOldMember, latestRecovery } from "../../observe/recovery-record.ts";
+import { restoreFacts } from "../../observe/restore-facts.ts";
+import { doRevisionsDiffer } from "../../observe/revisions.ts";
+import type { ClusterEvidence } from "./cluster-evidence.ts";
+import type { ComparedEvidence } from "./installation-evidence.ts";
+import type { Answers } from "./of-observation.ts";
 
 export function unfinishedIn(members: readonly MemberSpec[], observation: Observation): ClusterEvidence["unfinished"] {
   const restore = members.filter((member) => restoreFacts(observation, member).restore !== undefined);

@@ -1,15 +1,15 @@
 /** Collects the evidence for causes. Changes nothing. */
-import { failureCodes, ifEtcdFails, type Member } from "../../../adapters/etcd/cluster.js";
-import { specBehind, type Connection } from "../../../cluster-file/connection.js";
-import { everyone, type Spec } from "../../../cluster-file/spec.js";
-import type { ConnectionWorld, World } from "../../../world/world.js";
-import { saysNoLeader } from "../../observe/failed-request.js";
-import { isFounder, withLineage } from "../../observe/founded-anew.js";
-import { isTimeout, type Observation } from "../../observe/observation.js";
-import { observeEndpoints, perMember, withLinks } from "../../observe/observe.js";
-import { withSource } from "../../observe/observe-source.js";
-import { questionFor } from "../../observe/question.js";
-import type { Observed } from "./of-observation.js";
+import { failureCodes, ifEtcdFails, type Member } from "../../../adapters/etcd/cluster.ts";
+import { specBehind, type Connection } from "../../../cluster-file/connection.ts";
+import { everyone, type Spec } from "../../../cluster-file/spec.ts";
+import type { ConnectionWorld, World } from "../../../world/world.ts";
+import { saysNoLeader } from "../../observe/failed-request.ts";
+import { isFounder, withLineage } from "../../observe/founded-anew.ts";
+import { isTimeout, type Observation } from "../../observe/observation.ts";
+import { observeEndpoints, perMember, withLinks } from "../../observe/observe.ts";
+import { withSource } from "../../observe/observe-source.ts";
+import { questionFor } from "../../observe/question.ts";
+import type { Observed } from "./of-observation.ts";
 
 /** The request has had its time already, and a server that is not etcd answers at once. */
 const probeMs = 1_000;

@@ -1,5 +1,5 @@
 /** What a member's host shows. Types only. Rates are from two readings, `intervalMs` apart. */
-import type { HungDisk } from "../../observe/member-disk.js";
+import type { HungDisk } from "../../observe/member-disk.ts";
 
 export type HostEvidence = ReachedHost | { readonly state: "unreachable"; readonly why: string };
 

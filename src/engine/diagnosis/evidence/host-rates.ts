@@ -1,7 +1,7 @@
 /** What two samples of a host's counters show. Pure. With only one sample there are no rates. */
-import type { DiskFact, GroupSample, HostSample } from "../../../adapters/host/host.js";
-import { isReadOnlyForMember } from "../../observe/disk-room.js";
-import type { DiskEvidence, LimitEvidence, ProcessEvidence, ReachedHost } from "./host-evidence.js";
+import type { DiskFact, GroupSample, HostSample } from "../../../adapters/host/host.ts";
+import { isReadOnlyForMember } from "../../observe/disk-room.ts";
+import type { DiskEvidence, LimitEvidence, ProcessEvidence, ReachedHost } from "./host-evidence.ts";
 
 export interface Samples {
   readonly first: HostSample;

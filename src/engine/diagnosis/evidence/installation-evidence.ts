@@ -1,6 +1,6 @@
 /** What only a cluster file, and quorate's own login, let it see. Types only. */
-import type { OwnCertificate } from "../../../base/tls/own-certificate.js";
-import type { CertificateEvidence } from "./api-evidence.js";
+import type { OwnCertificate } from "../../../base/tls/own-certificate.ts";
+import type { CertificateEvidence } from "./api-evidence.ts";
 
 /** How quorate logs in. */
 export interface LoginEvidence {

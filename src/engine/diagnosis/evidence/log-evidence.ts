@@ -1,5 +1,5 @@
 /** What a member's log shows, in a size that does not depend on the log's. */
-import type { Origin } from "../../../platforms/site.js";
+import type { Origin } from "../../../platforms/site.ts";
 
 /** The name of the only member of a log that does not say which it is. */
 export const unnamed = "this member";

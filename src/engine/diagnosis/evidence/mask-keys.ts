@@ -1,7 +1,7 @@
 /** Hides the names of keys. Each part between slashes becomes a number, so keys keep their common prefixes. Pure. */
-import type { NamedAmountEvidence } from "./api-evidence.js";
-import type { ClusterEvidence } from "./cluster-evidence.js";
-import { maskKeys } from "./log/mask-keys.js";
+import type { NamedAmountEvidence } from "./api-evidence.ts";
+import type { ClusterEvidence } from "./cluster-evidence.ts";
+import { maskKeys } from "./log/mask-keys.ts";
 
 export function withMaskedKeys(evidence: ClusterEvidence): ClusterEvidence {
   const numbers = new Map<string, number>();

@@ -1,7 +1,7 @@
 /** Joins what several sources show of the same members. Pure. */
-import { isSuccessorOf } from "../../../cluster-file/replaced-member.js";
-import type { ServedEvidence } from "./api-evidence.js";
-import type { ClusterEvidence, MemberEvidence, SourceReport } from "./cluster-evidence.js";
+import { isSuccessorOf } from "../../../cluster-file/replaced-member.ts";
+import type { ServedEvidence } from "./api-evidence.ts";
+import type { ClusterEvidence, MemberEvidence, SourceReport } from "./cluster-evidence.ts";
 
 /** What one kind of source has given. */
 export interface Collected {

@@ -1,6 +1,6 @@
 /** Keeps of a member's metrics the series that judges and charts use. Pure. */
-import type { MemberMetrics } from "../../../adapters/etcd/cluster.js";
-import type { MetricsReading } from "./api-evidence.js";
+import type { MemberMetrics } from "../../../adapters/etcd/cluster.ts";
+import type { MetricsReading } from "./api-evidence.ts";
 
 const kept =
   /^(etcd_(disk|server|network|mvcc|cluster|snap|debugging_(mvcc|lease|server))_|process_|os_fd_|go_goroutines$)/;

@@ -1,25 +1,25 @@
 /** The evidence in the observation of a host of the cluster file. Pure. */
 import type { X509Certificate } from "node:crypto";
-import type { HostObservation, Reachable } from "../../../adapters/host/host.js";
-import { restarters, supervisorOf } from "../../../adapters/host/places/supervisors.js";
-import { syntaxErrorIn } from "../../../base/files/yaml.js";
-import type { MemberSpec, Spec } from "../../../cluster-file/spec.js";
-import { placeOf } from "../../../cluster-file/target.js";
-import { showsNoStart } from "../../observe/new-member.js";
-import { hungDiskOf } from "../../observe/hung-disk.js";
-import { runsNoProcess } from "../../observe/observation.js";
-import { presentData } from "../../observe/present-data.js";
-import { dataFolders, trustPaths } from "../../observe/question.js";
-import { manifestCopies } from "../../observe/static-pod.js";
-import { described } from "./certificates.js";
-import type { MemberEvidence } from "./cluster-evidence.js";
-import type { ReachedHost } from "./host-evidence.js";
-import type { NodeEvidence, ServiceEvidence } from "./installation-evidence.js";
-import { digestLines } from "./log/digest/digest-lines.js";
-import { startOf } from "../../observe/member-start.js";
-import { diskOf } from "./host-rates.js";
-import { tlsFileFaults } from "./tls-files.js";
-import { certificatesInPem } from "../../../base/tls/parse.js";
+import type { HostObservation, Reachable } from "../../../adapters/host/host.ts";
+import { restarters, supervisorOf } from "../../../adapters/host/places/supervisors.ts";
+import { syntaxErrorIn } from "../../../base/files/yaml.ts";
+import type { MemberSpec, Spec } from "../../../cluster-file/spec.ts";
+import { placeOf } from "../../../cluster-file/target.ts";
+import { showsNoStart } from "../../observe/new-member.ts";
+import { hungDiskOf } from "../../observe/hung-disk.ts";
+import { runsNoProcess } from "../../observe/observation.ts";
+import { presentData } from "../../observe/present-data.ts";
+import { dataFolders, trustPaths } from "../../observe/question.ts";
+import { manifestCopies } from "../../observe/static-pod.ts";
+import { described } from "./certificates.ts";
+import type { MemberEvidence } from "./cluster-evidence.ts";
+import type { ReachedHost } from "./host-evidence.ts";
+import type { NodeEvidence, ServiceEvidence } from "./installation-evidence.ts";
+import { digestLines } from "./log/digest/digest-lines.ts";
+import { startOf } from "../../observe/member-start.ts";
+import { diskOf } from "./host-rates.ts";
+import { tlsFileFaults } from "./tls-files.ts";
+import { certificatesInPem } from "../../../base/tls/parse.ts";
 
 export const serviceOf = (spec: Spec, member: MemberSpec): ServiceEvidence => ({
   user: spec.service.user,

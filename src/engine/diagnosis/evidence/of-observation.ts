@@ -1,28 +1,28 @@
 /** The evidence that an observation has anyway, so that whoever has one can ask the judges. Pure. */
-import { EtcdError, type ListedMember, type Listener } from "../../../adapters/etcd/cluster.js";
-import type { HostObservation } from "../../../adapters/host/host.js";
-import { specBehind, type Connection } from "../../../cluster-file/connection.js";
-import type { MemberSpec } from "../../../cluster-file/spec.js";
-import { freshest, readListing } from "../../observe/member-list.js";
+import { EtcdError, type ListedMember, type Listener } from "../../../adapters/etcd/cluster.ts";
+import type { HostObservation } from "../../../adapters/host/host.ts";
+import { specBehind, type Connection } from "../../../cluster-file/connection.ts";
+import type { MemberSpec } from "../../../cluster-file/spec.ts";
+import { freshest, readListing } from "../../observe/member-list.ts";
 import {
   isTimeout,
   reachableHost,
   servingUrl,
   type Observation,
   type ServingEndpoint,
-} from "../../observe/observation.js";
-import type { MemberRevision } from "../../observe/revisions.js";
-import type { ClusterVerdict } from "../../observe/verdict.js";
-import { accessTo } from "./access.js";
-import type { ApiEvidence, StatusEvidence } from "./api-evidence.js";
-import { described } from "./certificates.js";
-import type { ClusterEvidence, MemberEvidence } from "./cluster-evidence.js";
-import { comparedOf, unfinishedIn } from "./compared.js";
-import type { LoginEvidence } from "./installation-evidence.js";
-import { evidenceOn, leavesOn, serviceOf } from "./of-installation.js";
-import { standingStop } from "../../observe/stop-record.js";
-import { certificatesInPem } from "../../../base/tls/parse.js";
-import { isSignedBy } from "../../../base/tls/issuer.js";
+} from "../../observe/observation.ts";
+import type { MemberRevision } from "../../observe/revisions.ts";
+import type { ClusterVerdict } from "../../observe/verdict.ts";
+import { accessTo } from "./access.ts";
+import type { ApiEvidence, StatusEvidence } from "./api-evidence.ts";
+import { described } from "./certificates.ts";
+import type { ClusterEvidence, MemberEvidence } from "./cluster-evidence.ts";
+import { comparedOf, unfinishedIn } from "./compared.ts";
+import type { LoginEvidence } from "./installation-evidence.ts";
+import { evidenceOn, leavesOn, serviceOf } from "./of-installation.ts";
+import { standingStop } from "../../observe/stop-record.ts";
+import { certificatesInPem } from "../../../base/tls/parse.ts";
+import { isSignedBy } from "../../../base/tls/issuer.ts";
 
 /** Whatever is missing here is unknown, so fewer causes are found, but no wrong ones. */
 export interface Observed {

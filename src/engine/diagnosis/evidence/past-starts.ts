@@ -1,7 +1,7 @@
 /** The starts in a member's log that have served, or have made new data. Pure. */
-import type { PastStart } from "../../observe/settings/edits/trial.js";
-import type { Settings } from "../../observe/settings/values.js";
-import { loggedStartIn } from "./log/digest/logged-start.js";
+import type { PastStart } from "../../observe/settings/edits/trial.ts";
+import type { Settings } from "../../observe/settings/values.ts";
+import { loggedStartIn } from "./log/digest/logged-start.ts";
 
 /** In the journal, etcd 3.4 leaves out the level and its package before a message. */
 const opening = /"starting an etcd server"|: name = /;

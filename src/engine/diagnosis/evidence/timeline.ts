@@ -1,7 +1,7 @@
 /** What the logs of all members show, in the order of time, with repeats counted. Pure. */
-import type { ClusterEvidence, MemberEvidence } from "./cluster-evidence.js";
-import type { LogEvent } from "./log-evidence.js";
-import { everyPattern } from "./log/every-pattern.js";
+import type { ClusterEvidence, MemberEvidence } from "./cluster-evidence.ts";
+import type { LogEvent } from "./log-evidence.ts";
+import { everyPattern } from "./log/every-pattern.ts";
 
 /** Plain JSON. */
 export interface Timeline {

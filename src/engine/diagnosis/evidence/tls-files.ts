@@ -1,11 +1,11 @@
 /** The files for TLS that a member's unit names, and that its host lacks or that etcd cannot use. Pure. */
-import type { Reachable } from "../../../adapters/host/host.js";
-import type { MemberSpec, Spec } from "../../../cluster-file/spec.js";
-import { startOf } from "../../observe/member-start.js";
-import { runsByOwnUnit } from "../../observe/observe-source.js";
-import { trustPaths } from "../../observe/question.js";
-import type { TlsFileFault } from "./installation-evidence.js";
-import { certificatesInPem } from "../../../base/tls/parse.js";
+import type { Reachable } from "../../../adapters/host/host.ts";
+import type { MemberSpec, Spec } from "../../../cluster-file/spec.ts";
+import { startOf } from "../../observe/member-start.ts";
+import { runsByOwnUnit } from "../../observe/observe-source.ts";
+import { trustPaths } from "../../observe/question.ts";
+import type { TlsFileFault } from "./installation-evidence.ts";
+import { certificatesInPem } from "../../../base/tls/parse.ts";
 
 export function tlsFileFaults(spec: Spec, member: MemberSpec, host: Reachable): TlsFileFault[] {
   if (spec.tls === undefined || host.marker === undefined || !runsByOwnUnit(member, host)) return [];

@@ -1,5 +1,5 @@
 /** Removes the passwords and private keys that settings, command lines and log lines may contain. Pure. */
-import type { ClusterEvidence } from "./cluster-evidence.js";
+import type { ClusterEvidence } from "./cluster-evidence.ts";
 
 const hidden = "[redacted]";
 const value = String.raw`(?:"[^"]*"|'[^']*'|[^\s,"']+)`;

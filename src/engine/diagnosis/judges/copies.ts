@@ -1,7 +1,7 @@
 /** How far each member's copy of the data goes. */
-import type { MemberEvidence } from "../evidence/cluster-evidence.js";
-import type { FilesEvidence } from "../evidence/data-evidence.js";
-import { eventsOfLastRun, lastEvent } from "./log-events.js";
+import type { MemberEvidence } from "../evidence/cluster-evidence.ts";
+import type { FilesEvidence } from "../evidence/data-evidence.ts";
+import { eventsOfLastRun, lastEvent } from "./log-events.ts";
 
 export interface Reach {
   readonly revision: number;

@@ -1,27 +1,27 @@
 /** The only list of judges, by the symptom that leads to them. */
-import { clientsJudges } from "./clients/judges.js";
-import { endingJudges } from "./ending/judges.js";
-import type { Judge } from "../finding.js";
-import { leaderJudges } from "./leader/judges.js";
-import { proxy } from "./leader/proxy.js";
-import { nodeMemberJudges } from "./nodes/members.js";
-import { podJudges } from "./nodes/pods.js";
-import { accessJudges, noAnswer } from "./of-access.js";
-import { answerJudges } from "./of-answers.js";
-import { hostJudges } from "./of-hosts.js";
-import { outlivedErrors } from "./outlived-errors.js";
-import { systemError } from "./peers/system-error.js";
-import { setupJudges } from "./setup/judges.js";
-import { rootPassword } from "./setup/root-password.js";
-import { settingsMistaken } from "./setup/settings-mistaken.js";
-import { slowJudges } from "./slow/judges.js";
-import { spaceJudges } from "./space/judges.js";
-import { loginNeedsQuorum, loginSlow } from "./stalled-login.js";
-import { statefulSetJudges } from "./stateful-set.js";
-import { strayEndpoint } from "./stray-endpoints.js";
-import { tlsJudges } from "./tls/judges.js";
-import { dataJudges } from "./whose-data.js";
-import { dataOnNoVolume } from "./no-volume.js";
+import { clientsJudges } from "./clients/judges.ts";
+import { endingJudges } from "./ending/judges.ts";
+import type { Judge } from "../finding.ts";
+import { leaderJudges } from "./leader/judges.ts";
+import { proxy } from "./leader/proxy.ts";
+import { nodeMemberJudges } from "./nodes/members.ts";
+import { podJudges } from "./nodes/pods.ts";
+import { accessJudges, noAnswer } from "./of-access.ts";
+import { answerJudges } from "./of-answers.ts";
+import { hostJudges } from "./of-hosts.ts";
+import { outlivedErrors } from "./outlived-errors.ts";
+import { systemError } from "./peers/system-error.ts";
+import { setupJudges } from "./setup/judges.ts";
+import { rootPassword } from "./setup/root-password.ts";
+import { settingsMistaken } from "./setup/settings-mistaken.ts";
+import { slowJudges } from "./slow/judges.ts";
+import { spaceJudges } from "./space/judges.ts";
+import { loginNeedsQuorum, loginSlow } from "./stalled-login.ts";
+import { statefulSetJudges } from "./stateful-set.ts";
+import { strayEndpoint } from "./stray-endpoints.ts";
+import { tlsJudges } from "./tls/judges.ts";
+import { dataJudges } from "./whose-data.ts";
+import { dataOnNoVolume } from "./no-volume.ts";
 
 export const judgesBySymptom: Readonly<Record<string, readonly Judge[]>> = {
   "A member crashes, or does not start": [

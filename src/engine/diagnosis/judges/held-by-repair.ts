@@ -1,8 +1,8 @@
 /** A unit still has the drop-in by which a repair keeps it from starting. */
-import { byHand, command, onlyIf, quorate } from "../../../base/errors/advice.js";
-import type { ClusterEvidence, MemberEvidence } from "../evidence/cluster-evidence.js";
-import type { Found, Judge } from "../finding.js";
-import { absence, effectIn } from "./of-observed.js";
+import { byHand, command, onlyIf, quorate } from "../../../base/errors/advice.ts";
+import type { ClusterEvidence, MemberEvidence } from "../evidence/cluster-evidence.ts";
+import type { Found, Judge } from "../finding.ts";
+import { absence, effectIn } from "./of-observed.ts";
 
 export const heldByRepair: Judge = {
   id: "held-by-repair",

@@ -1,8 +1,8 @@
 /** Commands that show on a member's host what only a person can mend. None of them changes anything. */
-import { command } from "../../../base/errors/advice.js";
-import type { Command } from "../../../base/errors/remedy.js";
-import { joinedWord, known, line } from "../../../platforms/words.js";
-import { placeOf } from "./peers/roster.js";
+import { command } from "../../../base/errors/advice.ts";
+import type { Command } from "../../../base/errors/remedy.ts";
+import { joinedWord, known, line } from "../../../platforms/words.ts";
+import { placeOf } from "./peers/roster.ts";
 
 const socketsAt = (options: string, port: string | undefined): Command =>
   line("ss", options, "sport", "=", joinedWord(":", known(port, "PORT")));

@@ -1,7 +1,7 @@
 /** What judges ask of a member's log. Without a log there are no events, which says nothing about the member. */
-import type { ClusterEvidence, MemberEvidence } from "../evidence/cluster-evidence.js";
-import type { LogEvent } from "../evidence/log-evidence.js";
-import { quarterHourMs } from "../evidence/log/lines/times.js";
+import type { ClusterEvidence, MemberEvidence } from "../evidence/cluster-evidence.ts";
+import type { LogEvent } from "../evidence/log-evidence.ts";
+import { quarterHourMs } from "../evidence/log/lines/times.ts";
 
 /** @returns the events of these kinds, in the order of their last lines */
 export const eventsOf = ({ log }: MemberEvidence, ...kinds: readonly string[]): LogEvent[] =>

@@ -2,7 +2,7 @@
  * Rates, increases and quantiles from two readings of a member's metrics. Pure. A name is given with its prefix, such
  * as "etcd_server_proposals_pending". The series of a name that have the given labels are summed. undefined is unknown.
  */
-import type { MetricsEvidence, MetricsReading } from "../evidence/api-evidence.js";
+import type { MetricsEvidence, MetricsReading } from "../evidence/api-evidence.ts";
 
 export type Labels = Readonly<Record<string, string>>;
 

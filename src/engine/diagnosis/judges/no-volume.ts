@@ -1,9 +1,9 @@
 /** Data that lives only as long as its container or its pod. */
-import { namesText } from "../../../base/errors/advice.js";
-import type { UnsafeData } from "../../../cluster-file/unsafe-data.js";
-import { isInPod } from "../../../platforms/signs.js";
-import type { Judge } from "../finding.js";
-import { siteOf } from "../site-of.js";
+import { namesText } from "../../../base/errors/advice.ts";
+import type { UnsafeData } from "../../../cluster-file/unsafe-data.ts";
+import { isInPod } from "../../../platforms/signs.ts";
+import type { Judge } from "../finding.ts";
+import { siteOf } from "../site-of.ts";
 
 export const dataOnNoVolume: Judge = {
   id: "data-on-no-volume",

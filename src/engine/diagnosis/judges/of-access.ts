@@ -1,20 +1,20 @@
 /** Why quorate cannot ask members, which may serve all other clients. */
-import { failureCodes, type Listener } from "../../../adapters/etcd/cluster.js";
-import { refusalIn, type Refusal } from "../../../adapters/etcd/keys/error-names.js";
-import { byHand, namesText, onlyIf, quorate } from "../../../base/errors/advice.js";
-import { catalogue } from "../../../base/errors/catalogue.js";
-import type { ErrorCode } from "../../../base/errors/errors.js";
-import { remediesOf } from "../../../base/errors/advised.js";
-import { isTimeout } from "../../observe/observation.js";
-import { userFlags } from "../evidence/access.js";
-import type { Silence } from "../evidence/api-evidence.js";
-import type { ClusterEvidence } from "../evidence/cluster-evidence.js";
-import type { LoginEvidence } from "../evidence/installation-evidence.js";
-import type { Judge } from "../finding.js";
-import { platformOf } from "../site-of.js";
-import { firstWhy, givenMembers, judgeBySight, namesIn, silentMembers, type Sighting } from "./of-observed.js";
-import { clientCertificate, hasCopiedLogin, importRecords } from "./own-certificate.js";
-import { hasAnyAnswer, noRoute, packetsDropped } from "./out-of-reach.js";
+import { failureCodes, type Listener } from "../../../adapters/etcd/cluster.ts";
+import { refusalIn, type Refusal } from "../../../adapters/etcd/keys/error-names.ts";
+import { byHand, namesText, onlyIf, quorate } from "../../../base/errors/advice.ts";
+import { catalogue } from "../../../base/errors/catalogue.ts";
+import type { ErrorCode } from "../../../base/errors/errors.ts";
+import { remediesOf } from "../../../base/errors/advised.ts";
+import { isTimeout } from "../../observe/observation.ts";
+import { userFlags } from "../evidence/access.ts";
+import type { Silence } from "../evidence/api-evidence.ts";
+import type { ClusterEvidence } from "../evidence/cluster-evidence.ts";
+import type { LoginEvidence } from "../evidence/installation-evidence.ts";
+import type { Judge } from "../finding.ts";
+import { platformOf } from "../site-of.ts";
+import { firstWhy, givenMembers, judgeBySight, namesIn, silentMembers, type Sighting } from "./of-observed.ts";
+import { clientCertificate, hasCopiedLogin, importRecords } from "./own-certificate.ts";
+import { hasAnyAnswer, noRoute, packetsDropped } from "./out-of-reach.ts";
 
 const noClientCertificate = judgeBySight({
   id: "no-client-certificate",

@@ -1,11 +1,11 @@
 /** Faults of members that give their status and answer reads, so that only further questions show them. */
-import { byHand, command, joined, namesText, onlyIf, quorate, withBlank } from "../../../base/errors/advice.js";
-import type { Remedy } from "../../../base/errors/remedy.js";
-import { quorumOf } from "../../observe/quorum.js";
-import type { ClusterEvidence, MemberEvidence } from "../evidence/cluster-evidence.js";
-import type { Judge } from "../finding.js";
-import { judgeBySight, namesIn } from "./of-observed.js";
-import { openedApart } from "./setup/opened-apart.js";
+import { byHand, command, joined, namesText, onlyIf, quorate, withBlank } from "../../../base/errors/advice.ts";
+import type { Remedy } from "../../../base/errors/remedy.ts";
+import { quorumOf } from "../../observe/quorum.ts";
+import type { ClusterEvidence, MemberEvidence } from "../evidence/cluster-evidence.ts";
+import type { Judge } from "../finding.ts";
+import { judgeBySight, namesIn } from "./of-observed.ts";
+import { openedApart } from "./setup/opened-apart.ts";
 
 const positionOf = ({ name, api }: MemberEvidence): string[] =>
   api?.state === "serving" ? [`${name}: revision ${api.revision}, Raft index ${api.raftIndex}`] : [];

@@ -1,18 +1,18 @@
 /** Why members of a cluster file do not run, as far as their hosts and supervisors tell. */
-import { byHand, namesText, onlyIf, otherwise, quorate } from "../../../base/errors/advice.js";
-import type { Remedy } from "../../../base/errors/remedy.js";
-import type { ClusterEvidence, MemberEvidence } from "../evidence/cluster-evidence.js";
-import type { Judge } from "../finding.js";
-import { advisedRepair } from "../members/advised-repair.js";
-import { triageOf } from "../members/wreck-in-evidence.js";
-import { hasLostData } from "./ending/data-missing.js";
-import { startOf, type Reason } from "./ending/ending.js";
-import { everyEnding } from "./ending/judges.js";
-import { lastingEnd } from "./ending/runs.js";
-import { lostOutsideFile, silentVotersOutsideFile } from "./leader/outside-file.js";
-import { eventsOfLastRun } from "./log-events.js";
-import { removalOf, stoppedPods } from "./nodes/nodes.js";
-import { isSshFailure } from "./of-access.js";
+import { byHand, namesText, onlyIf, otherwise, quorate } from "../../../base/errors/advice.ts";
+import type { Remedy } from "../../../base/errors/remedy.ts";
+import type { ClusterEvidence, MemberEvidence } from "../evidence/cluster-evidence.ts";
+import type { Judge } from "../finding.ts";
+import { advisedRepair } from "../members/advised-repair.ts";
+import { triageOf } from "../members/wreck-in-evidence.ts";
+import { hasLostData } from "./ending/data-missing.ts";
+import { startOf, type Reason } from "./ending/ending.ts";
+import { everyEnding } from "./ending/judges.ts";
+import { lastingEnd } from "./ending/runs.ts";
+import { lostOutsideFile, silentVotersOutsideFile } from "./leader/outside-file.ts";
+import { eventsOfLastRun } from "./log-events.ts";
+import { removalOf, stoppedPods } from "./nodes/nodes.ts";
+import { isSshFailure } from "./of-access.ts";
 import {
   areNodesKept,
   firstWhy,
@@ -24,11 +24,11 @@ import {
   namesIn,
   silentMembers,
   type Sighting,
-} from "./of-observed.js";
-import { freeSpace, mendAlike, unwritableDisk, waysAround } from "./space/sick-disks.js";
-import { heldByRepair } from "./held-by-repair.js";
-import { stoppedOnRequest } from "./stopped-on-request.js";
-import { unfinishedMove } from "./unfinished-move.js";
+} from "./of-observed.ts";
+import { freeSpace, mendAlike, unwritableDisk, waysAround } from "./space/sick-disks.ts";
+import { heldByRepair } from "./held-by-repair.ts";
+import { stoppedOnRequest } from "./stopped-on-request.ts";
+import { unfinishedMove } from "./unfinished-move.ts";
 
 /** Members are stopped or fenced on purpose meanwhile, and other commands refuse. */
 const unfinished = (run: "restore" | "recovery", verb: string, remedy: string): Judge =>

@@ -1,9 +1,9 @@
 /** What the judges have in common that need no examination, only what `status` observes. */
-import { platformOf } from "../site-of.js";
-import type { Silence } from "../evidence/api-evidence.js";
-import type { ClusterEvidence, MemberEvidence } from "../evidence/cluster-evidence.js";
-import type { Installed } from "../evidence/installation-evidence.js";
-import type { Found, Judge } from "../finding.js";
+import { platformOf } from "../site-of.ts";
+import type { Silence } from "../evidence/api-evidence.ts";
+import type { ClusterEvidence, MemberEvidence } from "../evidence/cluster-evidence.ts";
+import type { Installed } from "../evidence/installation-evidence.ts";
+import type { Found, Judge } from "../finding.ts";
 
 /** A finding without its effect on the cluster, which the verdict tells. */
 export type Sighting = Pick<Found, "members" | "what" | "evidence" | "remedies" | "onlyQuorate"> &

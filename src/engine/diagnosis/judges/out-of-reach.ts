@@ -1,10 +1,10 @@
 /** Members from whose address nothing comes back. That says nothing about etcd, which may serve its other clients. */
-import { byHand, namesText } from "../../../base/errors/advice.js";
-import type { Remedy } from "../../../base/errors/remedy.js";
-import { failureCodes } from "../../../adapters/etcd/cluster.js";
-import { isNoRoute } from "../../observe/observation.js";
-import type { ClusterEvidence, MemberEvidence } from "../evidence/cluster-evidence.js";
-import { firstWhy, judgeBySight, namesIn, silentMembers } from "./of-observed.js";
+import { byHand, namesText } from "../../../base/errors/advice.ts";
+import type { Remedy } from "../../../base/errors/remedy.ts";
+import { failureCodes } from "../../../adapters/etcd/cluster.ts";
+import { isNoRoute } from "../../observe/observation.ts";
+import type { ClusterEvidence, MemberEvidence } from "../evidence/cluster-evidence.ts";
+import { firstWhy, judgeBySight, namesIn, silentMembers } from "./of-observed.ts";
 
 export const hasAnyAnswer = ({ members }: ClusterEvidence): boolean =>
   members.some(

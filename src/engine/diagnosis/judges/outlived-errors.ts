@@ -1,9 +1,9 @@
 /** Errors without a judge of their own, after which a log shows the member at work for a long time. */
-import { byHand, onlyIf } from "../../../base/errors/advice.js";
-import type { MemberEvidence } from "../evidence/cluster-evidence.js";
-import type { LogEvent } from "../evidence/log-evidence.js";
-import type { Judge } from "../finding.js";
-import { eventsOfLastRun, isFollowedBy, linesIn, spanOf } from "./log-events.js";
+import { byHand, onlyIf } from "../../../base/errors/advice.ts";
+import type { MemberEvidence } from "../evidence/cluster-evidence.ts";
+import type { LogEvent } from "../evidence/log-evidence.ts";
+import type { Judge } from "../finding.ts";
+import { eventsOfLastRun, isFollowedBy, linesIn, spanOf } from "./log-events.ts";
 
 const quietMs = 900_000;
 

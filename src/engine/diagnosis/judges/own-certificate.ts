@@ -1,13 +1,13 @@
 /** The members and this machine refuse each other's certificates. The members may serve all other clients. */
-import { byHand, joined, namesText, onlyIf, otherwise, quorate, withBlank } from "../../../base/errors/advice.js";
-import type { Remedy } from "../../../base/errors/remedy.js";
-import { newExport, ownCertificateText, whyInvalid } from "../../observe/own-certificate.js";
-import type { ClusterEvidence } from "../evidence/cluster-evidence.js";
-import { platformOf } from "../site-of.js";
-import { firstWhy, judgeBySight, namesIn, silentMembers, type Sighting, type SilentMember } from "./of-observed.js";
-import { underExpiredCa } from "./tls/expiry.js";
-import { closingAfterHandshake, refusesQuorate, underUnknownCa } from "./tls/own-handshakes.js";
-import { timeText } from "./tls/refusals.js";
+import { byHand, joined, namesText, onlyIf, otherwise, quorate, withBlank } from "../../../base/errors/advice.ts";
+import type { Remedy } from "../../../base/errors/remedy.ts";
+import { newExport, ownCertificateText, whyInvalid } from "../../observe/own-certificate.ts";
+import type { ClusterEvidence } from "../evidence/cluster-evidence.ts";
+import { platformOf } from "../site-of.ts";
+import { firstWhy, judgeBySight, namesIn, silentMembers, type Sighting, type SilentMember } from "./of-observed.ts";
+import { underExpiredCa } from "./tls/expiry.ts";
+import { closingAfterHandshake, refusesQuorate, underUnknownCa } from "./tls/own-handshakes.ts";
+import { timeText } from "./tls/refusals.ts";
 
 export const importRecords = withBlank(quorate("state", "import", "FILE"));
 

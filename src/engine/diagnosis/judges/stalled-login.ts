@@ -1,9 +1,9 @@
 /** Newer releases report their status only after a login, which needs a quorum and the hash of the password. */
-import { failureCodes } from "../../../adapters/etcd/cluster.js";
-import { byHand, namesText, onlyIf } from "../../../base/errors/advice.js";
-import type { ClusterEvidence } from "../evidence/cluster-evidence.js";
-import type { Judge } from "../finding.js";
-import { firstWhy, judgeBySight, namesIn, silentMembers, type SilentMember } from "./of-observed.js";
+import { failureCodes } from "../../../adapters/etcd/cluster.ts";
+import { byHand, namesText, onlyIf } from "../../../base/errors/advice.ts";
+import type { ClusterEvidence } from "../evidence/cluster-evidence.ts";
+import type { Judge } from "../finding.ts";
+import { firstWhy, judgeBySight, namesIn, silentMembers, type SilentMember } from "./of-observed.ts";
 
 const stalledAt = (evidence: ClusterEvidence): SilentMember[] =>
   silentMembers(evidence).filter(({ api }) => api.code === failureCodes.loginStalled);

@@ -1,14 +1,14 @@
 /** A member's pod does not exist, and its StatefulSet says why. A pod that is missing has no name in the DNS either. */
-import { byHand, command, namesText, onlyIf } from "../../../base/errors/advice.js";
-import { contextOf } from "../../../platforms/statefulset/pods.js";
-import type { ClusterEvidence, StatefulSetEvidence } from "../evidence/cluster-evidence.js";
-import type { Found, Judge } from "../finding.js";
-import { advisedRepair } from "../members/advised-repair.js";
-import { siteOf } from "../site-of.js";
-import { isServing } from "./ending/runs.js";
-import { namesIn } from "./of-observed.js";
-import { lackOfQuorum, outageOf } from "./peers/outage.js";
-import { namesOf, placeOf, rosterOf, type Peer } from "./peers/roster.js";
+import { byHand, command, namesText, onlyIf } from "../../../base/errors/advice.ts";
+import { contextOf } from "../../../platforms/statefulset/pods.ts";
+import type { ClusterEvidence, StatefulSetEvidence } from "../evidence/cluster-evidence.ts";
+import type { Found, Judge } from "../finding.ts";
+import { advisedRepair } from "../members/advised-repair.ts";
+import { siteOf } from "../site-of.ts";
+import { isServing } from "./ending/runs.ts";
+import { namesIn } from "./of-observed.ts";
+import { lackOfQuorum, outageOf } from "./peers/outage.ts";
+import { namesOf, placeOf, rosterOf, type Peer } from "./peers/roster.ts";
 
 const absence = ["peer-name-unresolved", "quorum-lost", "peer-down", "peer-unreachable", "peer-port-refused"];
 

@@ -1,11 +1,11 @@
 /** A member is down because of `quorate stop MEMBER`, as the record on the hosts shows. */
-import { byHand, onlyIf, quorate } from "../../../base/errors/advice.js";
-import type { Remedy } from "../../../base/errors/remedy.js";
-import { stopText } from "../../observe/stop-text.js";
-import type { MemberEvidence } from "../evidence/cluster-evidence.js";
-import type { Judge } from "../finding.js";
-import { absence, installedOf, judgeBySight, silentMembers } from "./of-observed.js";
-import { hasLostData } from "./ending/data-missing.js";
+import { byHand, onlyIf, quorate } from "../../../base/errors/advice.ts";
+import type { Remedy } from "../../../base/errors/remedy.ts";
+import { stopText } from "../../observe/stop-text.ts";
+import type { MemberEvidence } from "../evidence/cluster-evidence.ts";
+import type { Judge } from "../finding.ts";
+import { absence, installedOf, judgeBySight, silentMembers } from "./of-observed.ts";
+import { hasLostData } from "./ending/data-missing.ts";
 
 export const stoppedOnRequest: Judge = judgeBySight({
   id: "stopped-on-request",

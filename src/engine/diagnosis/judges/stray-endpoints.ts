@@ -1,8 +1,8 @@
 /** An endpoint is not a member. One that does not answer, while all members do, is no fault of the cluster. */
-import { byHand, namesText, onlyIf } from "../../../base/errors/advice.js";
-import type { ClusterEvidence, MemberEvidence } from "../evidence/cluster-evidence.js";
-import type { Judge } from "../finding.js";
-import { firstWhy, isLed, namesIn, silentMembers, type SilentMember } from "./of-observed.js";
+import { byHand, namesText, onlyIf } from "../../../base/errors/advice.ts";
+import type { ClusterEvidence, MemberEvidence } from "../evidence/cluster-evidence.ts";
+import type { Judge } from "../finding.ts";
+import { firstWhy, isLed, namesIn, silentMembers, type SilentMember } from "./of-observed.ts";
 
 /** The members of a cluster file or of a workload are wanted, whether they are listed or not. */
 const isBareEndpoint = ({ id, service, host }: MemberEvidence): boolean =>

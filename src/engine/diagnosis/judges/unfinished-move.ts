@@ -1,7 +1,7 @@
 /** A member is down because a move of its files has held its unit. */
-import { byHand, quorate } from "../../../base/errors/advice.js";
-import type { Judge } from "../finding.js";
-import { absence, installedOf, judgeBySight, silentMembers } from "./of-observed.js";
+import { byHand, quorate } from "../../../base/errors/advice.ts";
+import type { Judge } from "../finding.ts";
+import { absence, installedOf, judgeBySight, silentMembers } from "./of-observed.ts";
 
 export const unfinishedMove: Judge = judgeBySight({
   id: "unfinished-move",

@@ -1,8 +1,8 @@
 /** Members whose data is not theirs, or no longer the cluster's. */
-import { byHand, namesText, onlyIf, quorate } from "../../../base/errors/advice.js";
-import type { Judge } from "../finding.js";
-import { advisedRepair } from "../members/advised-repair.js";
-import { absence, judgeBySight, namesIn } from "./of-observed.js";
+import { byHand, namesText, onlyIf, quorate } from "../../../base/errors/advice.ts";
+import type { Judge } from "../finding.ts";
+import { advisedRepair } from "../members/advised-repair.ts";
+import { absence, judgeBySight, namesIn } from "./of-observed.ts";
 
 const common = { isCertain: true, degrades: true } as const;
 

@@ -1,17 +1,17 @@
 /** The triage's choice as advice, for an operator who has quorate's repairs. Judges call it, and choose none. Pure. */
-import { failureCodes } from "../../../adapters/etcd/cluster.js";
-import { byHand, command, namesText, onlyIf, quorate, withBlank } from "../../../base/errors/advice.js";
-import type { Remedy, RemedyOf } from "../../../base/errors/remedy.js";
-import { isSuccessorOf } from "../../../cluster-file/replaced-member.js";
-import { hasRepairs } from "../evidence/access.js";
-import type { ClusterEvidence, MemberEvidence } from "../evidence/cluster-evidence.js";
-import { lastingEnd } from "../judges/ending/runs.js";
-import { hasNothingLeft } from "../judges/ending/salvage.js";
-import { eventsOf } from "../judges/log-events.js";
-import { installedOf } from "../judges/of-observed.js";
-import { placeOf, rosterOf } from "../judges/peers/roster.js";
-import { memberListIn } from "./list-in-evidence.js";
-import { isQuorumSupposed, triageOf, wreckIn } from "./wreck-in-evidence.js";
+import { failureCodes } from "../../../adapters/etcd/cluster.ts";
+import { byHand, command, namesText, onlyIf, quorate, withBlank } from "../../../base/errors/advice.ts";
+import type { Remedy, RemedyOf } from "../../../base/errors/remedy.ts";
+import { isSuccessorOf } from "../../../cluster-file/replaced-member.ts";
+import { hasRepairs } from "../evidence/access.ts";
+import type { ClusterEvidence, MemberEvidence } from "../evidence/cluster-evidence.ts";
+import { lastingEnd } from "../judges/ending/runs.ts";
+import { hasNothingLeft } from "../judges/ending/salvage.ts";
+import { eventsOf } from "../judges/log-events.ts";
+import { installedOf } from "../judges/of-observed.ts";
+import { placeOf, rosterOf } from "../judges/peers/roster.ts";
+import { memberListIn } from "./list-in-evidence.ts";
+import { isQuorumSupposed, triageOf, wreckIn } from "./wreck-in-evidence.ts";
 
 const withoutQuorum: Remedy = onlyIf("they have no quorum", { kind: "recover" });
 

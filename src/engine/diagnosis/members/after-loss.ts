@@ -1,9 +1,9 @@
 /** Findings that only follow from lost data. They would send the operator to settings that the repair does not need. Pure. */
-import { isSuccessorOf } from "../../../cluster-file/replaced-member.js";
-import { hasRepairs } from "../evidence/access.js";
-import type { ClusterEvidence } from "../evidence/cluster-evidence.js";
-import type { Finding } from "../finding.js";
-import { wreckIn } from "./wreck-in-evidence.js";
+import { isSuccessorOf } from "../../../cluster-file/replaced-member.ts";
+import { hasRepairs } from "../evidence/access.ts";
+import type { ClusterEvidence } from "../evidence/cluster-evidence.ts";
+import type { Finding } from "../finding.ts";
+import { wreckIn } from "./wreck-in-evidence.ts";
 
 /** etcd reads its bootstrap settings only when it has no data, so these end with the loss. */
 export const ofEmptyStart: readonly string[] = [

@@ -1,8 +1,8 @@
 /** Which members have the same data, by the hashes in the evidence. Pure. */
-import { judgeHashes, type HashComparison, type MemberHash } from "../../observe/hashes.js";
-import type { StatusEvidence } from "../evidence/api-evidence.js";
-import type { ClusterEvidence, MemberEvidence } from "../evidence/cluster-evidence.js";
-import { lastingEnd } from "../judges/ending/runs.js";
+import { judgeHashes, type HashComparison, type MemberHash } from "../../observe/hashes.ts";
+import type { StatusEvidence } from "../evidence/api-evidence.ts";
+import type { ClusterEvidence, MemberEvidence } from "../evidence/cluster-evidence.ts";
+import { lastingEnd } from "../judges/ending/runs.ts";
 
 export function hashesIn({ members, listed }: ClusterEvidence): HashComparison {
   const voters = members.filter(({ id }) => listed?.some((one) => one.id === id && !one.isLearner) ?? true);

@@ -1,9 +1,9 @@
 /** The sources of the member list that the evidence has, and the choice among them. Pure. */
-import { initialMembers } from "../../../cluster-file/flags/initial-cluster.js";
-import type { MemberEntry, MemberList } from "../../../cluster-file/member-list.js";
-import { chooseMemberList, namesEveryMember } from "../../members/choose-list.js";
-import type { ClusterEvidence, MemberEvidence } from "../evidence/cluster-evidence.js";
-import { listsInLogs } from "./list-in-logs.js";
+import { initialMembers } from "../../../cluster-file/flags/initial-cluster.ts";
+import type { MemberEntry, MemberList } from "../../../cluster-file/member-list.ts";
+import { chooseMemberList, namesEveryMember } from "../../members/choose-list.ts";
+import type { ClusterEvidence, MemberEvidence } from "../evidence/cluster-evidence.ts";
+import { listsInLogs } from "./list-in-logs.ts";
 
 /** Nearly every judge asks for the list, and evidence never changes. */
 export function oncePerEvidence<T>(derive: (evidence: ClusterEvidence) => T): (evidence: ClusterEvidence) => T {

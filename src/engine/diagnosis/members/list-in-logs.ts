@@ -1,9 +1,9 @@
 /** The member list as far as logs show it. Pure. */
-import type { MemberEntry, MemberList } from "../../../cluster-file/member-list.js";
-import type { MemberEvidence } from "../evidence/cluster-evidence.js";
-import type { LogEvent } from "../evidence/log-evidence.js";
-import { newBeginning } from "../judges/ending/beginnings.js";
-import { eventsOf, lastEvent } from "../judges/log-events.js";
+import type { MemberEntry, MemberList } from "../../../cluster-file/member-list.ts";
+import type { MemberEvidence } from "../evidence/cluster-evidence.ts";
+import type { LogEvent } from "../evidence/log-evidence.ts";
+import { newBeginning } from "../judges/ending/beginnings.ts";
+import { eventsOf, lastEvent } from "../judges/log-events.ts";
 
 /** @returns Raft's newest configuration, if a process has logged that and served; and the peers that are mentioned */
 export function listsInLogs(members: readonly MemberEvidence[]): MemberList[] {

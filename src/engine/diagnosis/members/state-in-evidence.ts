@@ -1,17 +1,17 @@
 /** A member's state for the triage, from its answers, its files, its process and the end of its log. Pure. */
-import type { MemberList } from "../../../cluster-file/member-list.js";
-import { hasBootstrapped } from "../../members/bootstrapped.js";
-import type { MemberState } from "../../triage/wreck.js";
-import { hasRepairs } from "../evidence/access.js";
-import type { ClusterEvidence, MemberEvidence } from "../evidence/cluster-evidence.js";
-import { isEmpty, wasForced } from "../judges/copies.js";
-import { isBootstrapping, newBeginning } from "../judges/ending/beginnings.js";
-import { mayBeMended } from "../judges/ending/present.js";
-import { isAbsent, isServing, lastingEnd } from "../judges/ending/runs.js";
-import { installedOf, lacksData } from "../judges/of-observed.js";
-import { runs } from "../judges/peers/member-state.js";
-import { hashesIn, isWitness } from "./hashes-in.js";
-import { listsIn, memberListIn } from "./list-in-evidence.js";
+import type { MemberList } from "../../../cluster-file/member-list.ts";
+import { hasBootstrapped } from "../../members/bootstrapped.ts";
+import type { MemberState } from "../../triage/wreck.ts";
+import { hasRepairs } from "../evidence/access.ts";
+import type { ClusterEvidence, MemberEvidence } from "../evidence/cluster-evidence.ts";
+import { isEmpty, wasForced } from "../judges/copies.ts";
+import { isBootstrapping, newBeginning } from "../judges/ending/beginnings.ts";
+import { mayBeMended } from "../judges/ending/present.ts";
+import { isAbsent, isServing, lastingEnd } from "../judges/ending/runs.ts";
+import { installedOf, lacksData } from "../judges/of-observed.ts";
+import { runs } from "../judges/peers/member-state.ts";
+import { hashesIn, isWitness } from "./hashes-in.ts";
+import { listsIn, memberListIn } from "./list-in-evidence.ts";
 
 export function stateIn(evidence: ClusterEvidence, member: MemberEvidence): MemberState {
   const state = ownStateOf(evidence, member);

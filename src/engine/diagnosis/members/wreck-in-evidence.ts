@@ -1,19 +1,19 @@
 /** What the triage needs to know, as far as the evidence shows it. Pure. */
-import type { Copy } from "../../copies/copy.js";
-import { judgeCopies } from "../../copies/judge-copies.js";
-import { mostRevisionOf } from "../../copies/rank.js";
-import { quorumOf } from "../../observe/quorum.js";
-import { triage, type Triage } from "../../triage/triage.js";
-import type { TriagedMember, Wreck } from "../../triage/wreck.js";
-import { copyOf } from "../copies-in.js";
-import type { ClusterEvidence, MemberEvidence } from "../evidence/cluster-evidence.js";
-import { wasForced } from "../judges/copies.js";
-import { isAbsent, isServing, lastingEnd } from "../judges/ending/runs.js";
-import { hasNothingLeft } from "../judges/ending/salvage.js";
-import { isLed, lacksData } from "../judges/of-observed.js";
-import { rosterOf, type Peer } from "../judges/peers/roster.js";
-import { areAllKnown, oncePerEvidence } from "./list-in-evidence.js";
-import { hasBegunEmpty, stateIn } from "./state-in-evidence.js";
+import type { Copy } from "../../copies/copy.ts";
+import { judgeCopies } from "../../copies/judge-copies.ts";
+import { mostRevisionOf } from "../../copies/rank.ts";
+import { quorumOf } from "../../observe/quorum.ts";
+import { triage, type Triage } from "../../triage/triage.ts";
+import type { TriagedMember, Wreck } from "../../triage/wreck.ts";
+import { copyOf } from "../copies-in.ts";
+import type { ClusterEvidence, MemberEvidence } from "../evidence/cluster-evidence.ts";
+import { wasForced } from "../judges/copies.ts";
+import { isAbsent, isServing, lastingEnd } from "../judges/ending/runs.ts";
+import { hasNothingLeft } from "../judges/ending/salvage.ts";
+import { isLed, lacksData } from "../judges/of-observed.ts";
+import { rosterOf, type Peer } from "../judges/peers/roster.ts";
+import { areAllKnown, oncePerEvidence } from "./list-in-evidence.ts";
+import { hasBegunEmpty, stateIn } from "./state-in-evidence.ts";
 
 export const wreckIn: (evidence: ClusterEvidence) => Wreck = oncePerEvidence((evidence) => {
   const examined = examinedWreck(evidence);

@@ -1,7 +1,7 @@
 /** The alarms of a cluster, with the names of the members that raised them. */
-import type { Connection } from "../../../cluster-file/connection.js";
-import { readListing } from "../../observe/member-list.js";
-import { servingIn, type Observation } from "../../observe/observation.js";
+import type { Connection } from "../../../cluster-file/connection.ts";
+import { readListing } from "../../observe/member-list.ts";
+import { servingIn, type Observation } from "../../observe/observation.ts";
 
 export interface RaisedAlarm {
   readonly member: string;

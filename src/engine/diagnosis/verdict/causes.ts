@@ -1,12 +1,12 @@
 /** The findings that a verdict names. They come from the same judges as doctor's, on less evidence. Pure. */
-import type { Cause } from "../../observe/verdict.js";
-import type { ClusterEvidence } from "../evidence/cluster-evidence.js";
-import { fatalKinds } from "../evidence/log/patterns/ending.js";
-import { evidenceOf, type Observed } from "../evidence/of-observation.js";
-import type { Finding, Judge } from "../finding.js";
-import { everyJudge } from "../judges/every-judge.js";
-import { isSilent, namesIn } from "../judges/of-observed.js";
-import { findingsIn, isOutage, withoutConsequences } from "../rank.js";
+import type { Cause } from "../../observe/verdict.ts";
+import type { ClusterEvidence } from "../evidence/cluster-evidence.ts";
+import { fatalKinds } from "../evidence/log/patterns/ending.ts";
+import { evidenceOf, type Observed } from "../evidence/of-observation.ts";
+import type { Finding, Judge } from "../finding.ts";
+import { everyJudge } from "../judges/every-judge.ts";
+import { isSilent, namesIn } from "../judges/of-observed.ts";
+import { findingsIn, isOutage, withoutConsequences } from "../rank.ts";
 
 /** Why members cannot be asked, or cannot reach each other. */
 const ofConnections = [

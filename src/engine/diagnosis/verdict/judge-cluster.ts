@@ -1,18 +1,18 @@
 /** The one function that decides the state of a cluster, for the command line, the page, metrics and alerts. Pure. */
-import { byHand, joined, namesText, quorate } from "../../../base/errors/advice.js";
-import type { Instructions, Remedy } from "../../../base/errors/remedy.js";
-import { instructionsFor } from "../../../platforms/instructions.js";
-import { reachableHost } from "../../observe/observation.js";
-import type { Cause, ClusterVerdict } from "../../observe/verdict.js";
-import type { ClusterEvidence } from "../evidence/cluster-evidence.js";
-import { evidenceOf, type Answers } from "../evidence/of-observation.js";
-import { instructionsOf } from "../explain.js";
-import { isOfNode, judgeNamed } from "../judges/every-judge.js";
-import { siteOf } from "../site-of.js";
-import { causesIn } from "./causes.js";
-import { isServing } from "./members.js";
-import { findingsOf, verdictOf } from "./state.js";
-import type { Findings } from "./wording.js";
+import { byHand, joined, namesText, quorate } from "../../../base/errors/advice.ts";
+import type { Instructions, Remedy } from "../../../base/errors/remedy.ts";
+import { instructionsFor } from "../../../platforms/instructions.ts";
+import { reachableHost } from "../../observe/observation.ts";
+import type { Cause, ClusterVerdict } from "../../observe/verdict.ts";
+import type { ClusterEvidence } from "../evidence/cluster-evidence.ts";
+import { evidenceOf, type Answers } from "../evidence/of-observation.ts";
+import { instructionsOf } from "../explain.ts";
+import { isOfNode, judgeNamed } from "../judges/every-judge.ts";
+import { siteOf } from "../site-of.ts";
+import { causesIn } from "./causes.ts";
+import { isServing } from "./members.ts";
+import { findingsOf, verdictOf } from "./state.ts";
+import type { Findings } from "./wording.ts";
 
 export function judgeCluster(answers: Answers): ClusterVerdict {
   const evidence = evidenceOf(answers);

@@ -1,10 +1,10 @@
 /** The state of each member, from its answers. */
-import { EtcdError } from "../../../adapters/etcd/cluster.js";
-import { freshest, readListing } from "../../observe/member-list.js";
-import { reachableHost, runsNoProcess, servingIn, type Unseen } from "../../observe/observation.js";
-import { alarmKinds, type RaisedAlarm } from "./alarms.js";
-import type { Answers } from "../evidence/of-observation.js";
-import type { Cause, MemberVerdict } from "../../observe/verdict.js";
+import { EtcdError } from "../../../adapters/etcd/cluster.ts";
+import { freshest, readListing } from "../../observe/member-list.ts";
+import { reachableHost, runsNoProcess, servingIn, type Unseen } from "../../observe/observation.ts";
+import { alarmKinds, type RaisedAlarm } from "./alarms.ts";
+import type { Answers } from "../evidence/of-observation.ts";
+import type { Cause, MemberVerdict } from "../../observe/verdict.ts";
 
 export function judgeMembers(
   answers: Answers,

@@ -1,20 +1,20 @@
 /** Asks for what a verdict needs beyond an observation. Changes no key. */
-import { specBehind, type Connection } from "../../../cluster-file/connection.js";
-import type { Spec } from "../../../cluster-file/spec.js";
-import { EtcdError } from "../../../adapters/etcd/cluster.js";
-import type { ConnectionWorld, World } from "../../../world/world.js";
-import { comparedOf, unfinishedIn } from "../evidence/compared.js";
-import { gatherLogin, observeLogs } from "../evidence/gather.js";
-import type { SeenMembers } from "../../observe/identify-members.js";
-import { deadlineOf } from "../../observe/health.js";
-import { readListing } from "../../observe/member-list.js";
-import { servingIn, type EndpointObservation, type Observation } from "../../observe/observation.js";
-import { withLinks } from "../../observe/observe.js";
-import { isMissed, proposeThroughVoters, type Proposals } from "../../observe/proposals.js";
-import { compareRevisions } from "../../observe/revisions.js";
-import { findingsOf, verdictOf } from "./state.js";
-import type { Answers, Read } from "../evidence/of-observation.js";
-import type { ClusterVerdict } from "../../observe/verdict.js";
+import { specBehind, type Connection } from "../../../cluster-file/connection.ts";
+import type { Spec } from "../../../cluster-file/spec.ts";
+import { EtcdError } from "../../../adapters/etcd/cluster.ts";
+import type { ConnectionWorld, World } from "../../../world/world.ts";
+import { comparedOf, unfinishedIn } from "../evidence/compared.ts";
+import { gatherLogin, observeLogs } from "../evidence/gather.ts";
+import type { SeenMembers } from "../../observe/identify-members.ts";
+import { deadlineOf } from "../../observe/health.ts";
+import { readListing } from "../../observe/member-list.ts";
+import { servingIn, type EndpointObservation, type Observation } from "../../observe/observation.ts";
+import { withLinks } from "../../observe/observe.ts";
+import { isMissed, proposeThroughVoters, type Proposals } from "../../observe/proposals.ts";
+import { compareRevisions } from "../../observe/revisions.ts";
+import { findingsOf, verdictOf } from "./state.ts";
+import type { Answers, Read } from "../evidence/of-observation.ts";
+import type { ClusterVerdict } from "../../observe/verdict.ts";
 
 /** Adds a read and a proposal through each member, and compares their revisions. @param deadline per request, in ms */
 export async function observeAnswers(
@@ -69,7 +69,7 @@ export const verdictOnMembers = async (
 export async function verdictOn(answers: Answers): Promise<ClusterVerdict> {
   const verdict = verdictOf(findingsOf(answers, { causes: [], nodeFaults: [], standingFaults: [] }));
   if (verdict.state === "healthy" && !mayHideFault(answers)) return verdict;
-  const { judgeCluster } = await import("./judge-cluster.js");
+  const { judgeCluster } = await import("./judge-cluster.ts");
   return judgeCluster(answers);
 }
 

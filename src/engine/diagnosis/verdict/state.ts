@@ -1,11 +1,11 @@
 /** The state of a cluster, from its answers and what the judges have found. Pure. */
-import { reachableHost, servingIn } from "../../observe/observation.js";
-import { quorumOf } from "../../observe/quorum.js";
-import type { ClusterVerdict, MemberVerdict, VerdictQuorum } from "../../observe/verdict.js";
-import type { Answers } from "../evidence/of-observation.js";
-import { raisedAlarms } from "./alarms.js";
-import { isRefused, isServing, isStopped, judgeMembers } from "./members.js";
-import { areVotersKnown, isQuorumLost, summaryOf, type Findings, type Judged } from "./wording.js";
+import { reachableHost, servingIn } from "../../observe/observation.ts";
+import { quorumOf } from "../../observe/quorum.ts";
+import type { ClusterVerdict, MemberVerdict, VerdictQuorum } from "../../observe/verdict.ts";
+import type { Answers } from "../evidence/of-observation.ts";
+import { raisedAlarms } from "./alarms.ts";
+import { isRefused, isServing, isStopped, judgeMembers } from "./members.ts";
+import { areVotersKnown, isQuorumLost, summaryOf, type Findings, type Judged } from "./wording.ts";
 
 export function findingsOf(answers: Answers, judged: Judged): Findings {
   const { spec, observation } = answers;

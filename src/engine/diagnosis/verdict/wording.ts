@@ -1,11 +1,11 @@
 /** The summary of a verdict. */
-import { namesText } from "../../../base/errors/advice.js";
-import { specBehind } from "../../../cluster-file/connection.js";
-import { servingIn } from "../../observe/observation.js";
-import { alarmKinds, type RaisedAlarm } from "./alarms.js";
-import { hasLeader, isRefused, isServing, isStopped } from "./members.js";
-import type { Answers } from "../evidence/of-observation.js";
-import type { Cause, MemberVerdict, VerdictQuorum } from "../../observe/verdict.js";
+import { namesText } from "../../../base/errors/advice.ts";
+import { specBehind } from "../../../cluster-file/connection.ts";
+import { servingIn } from "../../observe/observation.ts";
+import { alarmKinds, type RaisedAlarm } from "./alarms.ts";
+import { hasLeader, isRefused, isServing, isStopped } from "./members.ts";
+import type { Answers } from "../evidence/of-observation.ts";
+import type { Cause, MemberVerdict, VerdictQuorum } from "../../observe/verdict.ts";
 
 export interface Judged {
   readonly causes: readonly Cause[];

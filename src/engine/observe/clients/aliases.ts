@@ -1,12 +1,12 @@
 /** What an endpoint means on the client's host: loopback, or another name or address of a member's host. Pure. */
-import { isAnyAddress, isLoopback } from "../../../cluster-file/address.js";
-import { addressIn, isIpHost } from "../../../cluster-file/any-address.js";
-import type { EndpointAlias } from "../../../adapters/records/ledger.js";
-import type { HostAddresses } from "../../../adapters/host/host.js";
-import type { ListedClient } from "../../../cluster-file/clients/listed-client.js";
-import { everyone, type MemberSpec, type Spec } from "../../../cluster-file/spec.js";
-import { isDefined, settingOf } from "../member-start.js";
-import { reachableHost, type Observation } from "../observation.js";
+import { isAnyAddress, isLoopback } from "../../../cluster-file/address.ts";
+import { addressIn, isIpHost } from "../../../cluster-file/any-address.ts";
+import type { EndpointAlias } from "../../../adapters/records/ledger.ts";
+import type { HostAddresses } from "../../../adapters/host/host.ts";
+import type { ListedClient } from "../../../cluster-file/clients/listed-client.ts";
+import { everyone, type MemberSpec, type Spec } from "../../../cluster-file/spec.ts";
+import { isDefined, settingOf } from "../member-start.ts";
+import { reachableHost, type Observation } from "../observation.ts";
 
 /** A client's host, as far as it decides what names and addresses mean. */
 export interface Viewpoint {

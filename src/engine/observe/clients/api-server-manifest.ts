@@ -1,9 +1,9 @@
 /** Reads the manifest of kubeadm's API server, and changes its etcd flags and no other byte. Pure. */
 import { isMap, isScalar, isSeq, type Scalar, type YAMLMap } from "yaml";
-import { parseYaml } from "../../../base/files/yaml.js";
-import { tidy } from "../../../cluster-file/spec.js";
-import { equal } from "../facts.js";
-import { apiServerFlags, apiServerValues, etcdFlagsIn, type EtcdFlags } from "./etcd-flags.js";
+import { parseYaml } from "../../../base/files/yaml.ts";
+import { tidy } from "../../../cluster-file/spec.ts";
+import { equal } from "../facts.ts";
+import { apiServerFlags, apiServerValues, etcdFlagsIn, type EtcdFlags } from "./etcd-flags.ts";
 
 export interface ApiServerManifest {
   readonly words: readonly string[];

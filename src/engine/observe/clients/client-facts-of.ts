@@ -1,15 +1,15 @@
 /** Derives the facts about the listed clients from an observation. */
-import type { ClientRecord, EndpointAlias } from "../../../adapters/records/ledger.js";
-import { everyone, type ListedMember, type Spec } from "../../../cluster-file/spec.js";
-import type { Facts } from "../facts.js";
-import { servingIn, type Observation } from "../observation.js";
-import { joinCas } from "../trusted-cas.js";
-import { noCa, noCredentials, type ClientCredentials, type ClientFacts, type DeliveredFiles } from "./client-facts.js";
-import type { ClientsObservation, SeenClient, SeenTls } from "./client-observation.js";
-import type { ClientObstacle } from "./client-settings.js";
-import { withBothSchemes } from "./observe-clients.js";
-import { clientNamed } from "../../../cluster-file/clients/listed-client.js";
-import { aliasAt, isOnHostOf, type Viewpoint } from "./aliases.js";
+import type { ClientRecord, EndpointAlias } from "../../../adapters/records/ledger.ts";
+import { everyone, type ListedMember, type Spec } from "../../../cluster-file/spec.ts";
+import type { Facts } from "../facts.ts";
+import { servingIn, type Observation } from "../observation.ts";
+import { joinCas } from "../trusted-cas.ts";
+import { noCa, noCredentials, type ClientCredentials, type ClientFacts, type DeliveredFiles } from "./client-facts.ts";
+import type { ClientsObservation, SeenClient, SeenTls } from "./client-observation.ts";
+import type { ClientObstacle } from "./client-settings.ts";
+import { withBothSchemes } from "./observe-clients.ts";
+import { clientNamed } from "../../../cluster-file/clients/listed-client.ts";
+import { aliasAt, isOnHostOf, type Viewpoint } from "./aliases.ts";
 
 type Observed = Observation & { readonly clients: ClientsObservation };
 

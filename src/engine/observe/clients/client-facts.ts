@@ -1,9 +1,9 @@
 /** The facts about a listed client. Sets of CAs are joined as in `Facts`. */
-import type { ClientRecord } from "../../../adapters/records/ledger.js";
-import type { Facts } from "../facts.js";
-import type { SeenClient } from "./client-observation.js";
-import type { ClientObstacle, FlannelNetwork } from "./client-settings.js";
-import type { EtcdFlags } from "./etcd-flags.js";
+import type { ClientRecord } from "../../../adapters/records/ledger.ts";
+import type { Facts } from "../facts.ts";
+import type { SeenClient } from "./client-observation.ts";
+import type { ClientObstacle, FlannelNetwork } from "./client-settings.ts";
+import type { EtcdFlags } from "./etcd-flags.ts";
 
 export interface ClientFacts {
   readonly state: SeenClient["state"] | "unknown";

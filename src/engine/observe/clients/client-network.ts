@@ -1,10 +1,10 @@
 /** Lets a client's host resolve the client's endpoints and the members' names, and ask each endpoint. */
-import type { ClientTlsPaths, Host, HostAction } from "../../../adapters/host/host.js";
-import { isIpHost } from "../../../cluster-file/any-address.js";
-import { everyone, type Spec } from "../../../cluster-file/spec.js";
-import { hostsIn, hostsOfMember } from "./aliases.js";
-import type { SeenClient } from "./client-observation.js";
-import type { ClientDefinition } from "./client-settings.js";
+import type { ClientTlsPaths, Host, HostAction } from "../../../adapters/host/host.ts";
+import { isIpHost } from "../../../cluster-file/any-address.ts";
+import { everyone, type Spec } from "../../../cluster-file/spec.ts";
+import { hostsIn, hostsOfMember } from "./aliases.ts";
+import type { SeenClient } from "./client-observation.ts";
+import type { ClientDefinition } from "./client-settings.ts";
 
 interface NetworkQuestion {
   readonly written: ClientDefinition;

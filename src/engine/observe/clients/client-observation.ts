@@ -1,10 +1,10 @@
 /** What was observed of the clients that the cluster file lists. Types only. */
-import type { ClientProcess, EndpointAnswer, HostAddresses, UnitRequirement } from "../../../adapters/host/host.js";
-import type { ClientLeaf } from "../../../adapters/pki/client-issuer.js";
-import type { ClientRecord } from "../../../adapters/records/ledger.js";
-import type { ClientDefinition } from "./client-settings.js";
-import type { EtcdFlags } from "./etcd-flags.js";
-import type { ListedKind } from "../../../cluster-file/clients/listed-client.js";
+import type { ClientProcess, EndpointAnswer, HostAddresses, UnitRequirement } from "../../../adapters/host/host.ts";
+import type { ClientLeaf } from "../../../adapters/pki/client-issuer.ts";
+import type { ClientRecord } from "../../../adapters/records/ledger.ts";
+import type { ClientDefinition } from "./client-settings.ts";
+import type { EtcdFlags } from "./etcd-flags.ts";
+import type { ListedKind } from "../../../cluster-file/clients/listed-client.ts";
 
 export interface ClientsObservation {
   /** By the client's name. */

@@ -1,18 +1,18 @@
 /** Where a client gets its settings from, and whether quorate can change them. Pure. */
 import { posix } from "node:path";
-import type { ClientPod, ClientProcess, ClientTlsPaths, ClientUnit, HostText } from "../../../adapters/host/host.js";
-import type { ListedClient } from "../../../cluster-file/clients/listed-client.js";
-import { pathOnHost, readApiServerManifest, withEtcdFlags, type ApiServerManifest } from "./api-server-manifest.js";
-import { etcdFlagsIn, overridesIn, prefixIn, tlsParts, valuesOfFlag, type EtcdFlags } from "./etcd-flags.js";
-import { externalEtcdIn } from "./external-etcd.js";
-import { adviceWord } from "../../../base/errors/advice.js";
-import { environmentFileOf } from "../../../adapters/host/places/systemd/environment-file.js";
-import { moveOneAtATime } from "../static-pod.js";
-import { isKnown } from "../shell/state.js";
-import type { Command } from "../flags.js";
-import { editsForCertificates, editsToFollow, followsFile, prefixFollowsFile, type ClientTexts } from "./unit-edits.js";
-import { nextStartOf, textsOfUnit, unitsInterruptedBy } from "./unit-start.js";
-import { asClientSees } from "./in-container.js";
+import type { ClientPod, ClientProcess, ClientTlsPaths, ClientUnit, HostText } from "../../../adapters/host/host.ts";
+import type { ListedClient } from "../../../cluster-file/clients/listed-client.ts";
+import { pathOnHost, readApiServerManifest, withEtcdFlags, type ApiServerManifest } from "./api-server-manifest.ts";
+import { etcdFlagsIn, overridesIn, prefixIn, tlsParts, valuesOfFlag, type EtcdFlags } from "./etcd-flags.ts";
+import { externalEtcdIn } from "./external-etcd.ts";
+import { adviceWord } from "../../../base/errors/advice.ts";
+import { environmentFileOf } from "../../../adapters/host/places/systemd/environment-file.ts";
+import { moveOneAtATime } from "../static-pod.ts";
+import { isKnown } from "../shell/state.ts";
+import type { Command } from "../flags.ts";
+import { editsForCertificates, editsToFollow, followsFile, prefixFollowsFile, type ClientTexts } from "./unit-edits.ts";
+import { nextStartOf, textsOfUnit, unitsInterruptedBy } from "./unit-start.ts";
+import { asClientSees } from "./in-container.ts";
 
 export interface ClientDefinition {
   /** The settings of its next start; undefined when they cannot be told. */

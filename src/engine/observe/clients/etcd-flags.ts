@@ -1,8 +1,8 @@
 /** The settings by which a client reaches etcd, as its arguments and variables have them. Pure. */
-import type { ClientTlsPaths } from "../../../adapters/host/host.js";
-import type { ListedKind } from "../../../cluster-file/clients/listed-client.js";
-import { includesAll } from "../trusted-cas.js";
-import { unknown, type Command } from "../flags.js";
+import type { ClientTlsPaths } from "../../../adapters/host/host.ts";
+import type { ListedKind } from "../../../cluster-file/clients/listed-client.ts";
+import { includesAll } from "../trusted-cas.ts";
+import { unknown, type Command } from "../flags.ts";
 
 /** The paths are as the client sees them. */
 export interface EtcdFlags extends ClientTlsPaths {

@@ -1,10 +1,10 @@
 /** Reads and changes `etcd.external` in kubeadm's ClusterConfiguration, from which an upgrade writes the manifests. */
 import { isMap, isScalar, isSeq, type YAMLMap } from "yaml";
-import { parseYaml } from "../../../base/files/yaml.js";
-import type { Host } from "../../../adapters/host/host.js";
-import { invariant } from "../../../base/errors/errors.js";
-import { includesAll } from "../trusted-cas.js";
-import { isSameSet, tlsParts, urlsIn, type EtcdFlags } from "./etcd-flags.js";
+import { parseYaml } from "../../../base/files/yaml.ts";
+import type { Host } from "../../../adapters/host/host.ts";
+import { invariant } from "../../../base/errors/errors.ts";
+import { includesAll } from "../trusted-cas.ts";
+import { isSameSet, tlsParts, urlsIn, type EtcdFlags } from "./etcd-flags.ts";
 
 export const kubeadmConfigMap = { name: "kubeadm-config", entry: "ClusterConfiguration" } as const;
 

@@ -1,8 +1,8 @@
 /** flannel's key goes to every node, so the first one is not handed out while it would open all keys. */
-import type { HostSite } from "../../../world/upkeep-world.js";
-import { readLiveUsers } from "../auth.js";
-import { keysGiveAccess } from "../full-access.js";
-import type { ClientsObservation } from "./client-observation.js";
+import type { HostSite } from "../../../world/upkeep-world.ts";
+import { readLiveUsers } from "../auth.ts";
+import { keysGiveAccess } from "../full-access.ts";
+import type { ClientsObservation } from "./client-observation.ts";
 
 /** A flannel that has had a key is always renewed. With `auth.enabled`, the same run turns authentication on. */
 export async function wouldOpenAllKeys(

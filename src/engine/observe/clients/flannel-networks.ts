@@ -1,10 +1,10 @@
 /** Finds out at which prefixes etcd has flannel's network, when a flannel uses another one than the cluster file. */
-import { EtcdError } from "../../../adapters/etcd/cluster.js";
-import { jsonIn } from "../../../base/files/json.js";
-import { keysBelow } from "../../../cluster-file/clients/flannel.js";
-import { everyone } from "../../../cluster-file/spec.js";
-import type { HostSite } from "../../../world/upkeep-world.js";
-import type { ClientsObservation } from "./client-observation.js";
+import { EtcdError } from "../../../adapters/etcd/cluster.ts";
+import { jsonIn } from "../../../base/files/json.ts";
+import { keysBelow } from "../../../cluster-file/clients/flannel.ts";
+import { everyone } from "../../../cluster-file/spec.ts";
+import type { HostSite } from "../../../world/upkeep-world.ts";
+import type { ClientsObservation } from "./client-observation.ts";
 
 const deadline = 2_000;
 

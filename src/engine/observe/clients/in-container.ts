@@ -1,7 +1,7 @@
 /** A unit that runs its client by a container engine: which of its variables and directories the client gets. Pure. */
 import { posix } from "node:path";
-import type { Command } from "../flags.js";
-import { valuesOfFlag } from "./etcd-flags.js";
+import type { Command } from "../flags.ts";
+import { valuesOfFlag } from "./etcd-flags.ts";
 
 const engines: ReadonlySet<string> = new Set(["docker", "podman", "nerdctl", "ctr", "rkt"]);
 

@@ -6,28 +6,28 @@ import type {
   ClientTlsPaths,
   Host,
   HostText,
-} from "../../../adapters/host/host.js";
-import { QuorateError, invariant } from "../../../base/errors/errors.js";
-import { digestOf } from "../../../base/files/digest.js";
-import { hasNotice } from "../../../base/files/notice.js";
-import { isApiServer, type ListedClient } from "../../../cluster-file/clients/listed-client.js";
-import type { HostSite } from "../../../world/upkeep-world.js";
-import type { ListedClients, World } from "../../../world/world.js";
-import { equal } from "../facts.js";
-import type { SeenClient, SeenTls, UnseenClient } from "./client-observation.js";
+} from "../../../adapters/host/host.ts";
+import { QuorateError, invariant } from "../../../base/errors/errors.ts";
+import { digestOf } from "../../../base/files/digest.ts";
+import { hasNotice } from "../../../base/files/notice.ts";
+import { isApiServer, type ListedClient } from "../../../cluster-file/clients/listed-client.ts";
+import type { HostSite } from "../../../world/upkeep-world.ts";
+import type { ListedClients, World } from "../../../world/world.ts";
+import { equal } from "../facts.ts";
+import type { SeenClient, SeenTls, UnseenClient } from "./client-observation.ts";
 import {
   definitionOfClient,
   deliveredFlagsIn,
   tlsPathsOnHost,
   type ClientDefinition,
   type ClientObstacle,
-} from "./client-settings.js";
+} from "./client-settings.ts";
 import { posix } from "node:path";
-import { everyone } from "../../../cluster-file/spec.js";
-import { readScripts } from "../start-script.js";
-import { commandsOfRestart, textsOfUnit } from "./unit-start.js";
-import { askNetwork, withMemberIds } from "./client-network.js";
-import { tlsParts } from "./etcd-flags.js";
+import { everyone } from "../../../cluster-file/spec.ts";
+import { readScripts } from "../start-script.ts";
+import { commandsOfRestart, textsOfUnit } from "./unit-start.ts";
+import { askNetwork, withMemberIds } from "./client-network.ts";
+import { tlsParts } from "./etcd-flags.ts";
 
 /** Milliseconds for which a process must have run. An API server without etcd exits after 20 s. */
 const provenAfterMs = { silentApiServer: 25_000, unit: 3_000 };

@@ -1,14 +1,14 @@
 /** Observes the hosts of all listed clients, and kubeadm's ConfigMap. */
-import { QuorateError } from "../../../base/errors/errors.js";
-import { clientNamed } from "../../../cluster-file/clients/listed-client.js";
-import { everyone } from "../../../cluster-file/spec.js";
-import type { HostSite } from "../../../world/upkeep-world.js";
-import type { Observation } from "../observation.js";
-import type { ClientsObservation } from "./client-observation.js";
-import { externalEtcdIn, readClusterConfiguration } from "./external-etcd.js";
-import { listedClientsOf, observeClient } from "./observe-client.js";
-import { wouldOpenAllKeys } from "./first-flannel-key.js";
-import { observeNamedNetwork, observeOtherNetworks } from "./flannel-networks.js";
+import { QuorateError } from "../../../base/errors/errors.ts";
+import { clientNamed } from "../../../cluster-file/clients/listed-client.ts";
+import { everyone } from "../../../cluster-file/spec.ts";
+import type { HostSite } from "../../../world/upkeep-world.ts";
+import type { Observation } from "../observation.ts";
+import type { ClientsObservation } from "./client-observation.ts";
+import { externalEtcdIn, readClusterConfiguration } from "./external-etcd.ts";
+import { listedClientsOf, observeClient } from "./observe-client.ts";
+import { wouldOpenAllKeys } from "./first-flannel-key.ts";
+import { observeNamedNetwork, observeOtherNetworks } from "./flannel-networks.ts";
 
 /**
  * Never rejects because of a host.

@@ -2,12 +2,12 @@
  * Whether the unit of a client takes its connection from quorate's file, and the edits that would make it do so. Both are
  * found by trying: the texts are changed in memory, and the next start is worked out again. Pure.
  */
-import type { HostText } from "../../../adapters/host/host.js";
-import { environmentFileOf } from "../../../adapters/host/places/systemd/environment-file.js";
-import { adviceWord } from "../../../base/errors/advice.js";
-import { isApiServer, programOf, type ListedClient } from "../../../cluster-file/clients/listed-client.js";
-import type { Command } from "../flags.js";
-import { withChangedText } from "../settings/edits/in-memory.js";
+import type { HostText } from "../../../adapters/host/host.ts";
+import { environmentFileOf } from "../../../adapters/host/places/systemd/environment-file.ts";
+import { adviceWord } from "../../../base/errors/advice.ts";
+import { isApiServer, programOf, type ListedClient } from "../../../cluster-file/clients/listed-client.ts";
+import type { Command } from "../flags.ts";
+import { withChangedText } from "../settings/edits/in-memory.ts";
 import {
   apiServerValues,
   etcdFlagsIn,
@@ -17,9 +17,9 @@ import {
   tlsParts,
   valuesOfFlag,
   type EtcdFlags,
-} from "./etcd-flags.js";
-import { nextStartOf, type UnitTexts } from "./unit-start.js";
-import { hasDirectory, runsContainer } from "./in-container.js";
+} from "./etcd-flags.ts";
+import { nextStartOf, type UnitTexts } from "./unit-start.ts";
+import { hasDirectory, runsContainer } from "./in-container.ts";
 
 export interface ClientTexts {
   readonly client: ListedClient;

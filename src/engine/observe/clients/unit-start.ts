@@ -1,21 +1,21 @@
 /** What the unit of a client would start now, by the same reading of units and scripts as for members. Pure. */
 import { posix } from "node:path";
-import type { ClientUnit, HostText } from "../../../adapters/host/host.js";
+import type { ClientUnit, HostText } from "../../../adapters/host/host.ts";
 import {
   onSystemd,
   serviceSection,
   specifiersOf,
   startedBy,
   type ServiceSection,
-} from "../../../adapters/host/places/systemd/unit-file.js";
-import { programOf, type ListedClient, type ListedKind } from "../../../cluster-file/clients/listed-client.js";
-import type { Command } from "../flags.js";
-import { isKnown } from "../shell/state.js";
-import { traceStart } from "../shell/trace.js";
-import { withoutSpecifiers } from "../unit-command.js";
-import { flagNamesOf, valuesOfFlag } from "./etcd-flags.js";
-import type { Scripts } from "../start-script.js";
-import { asClientSees } from "./in-container.js";
+} from "../../../adapters/host/places/systemd/unit-file.ts";
+import { programOf, type ListedClient, type ListedKind } from "../../../cluster-file/clients/listed-client.ts";
+import type { Command } from "../flags.ts";
+import { isKnown } from "../shell/state.ts";
+import { traceStart } from "../shell/trace.ts";
+import { withoutSpecifiers } from "../unit-command.ts";
+import { flagNamesOf, valuesOfFlag } from "./etcd-flags.ts";
+import type { Scripts } from "../start-script.ts";
+import { asClientSees } from "./in-container.ts";
 
 /** Every text that decides what a unit starts. */
 export interface UnitTexts {

@@ -1,10 +1,10 @@
 /** The URLs that tell a member in a container or a pod from the others, and the ports behind them. Pure. */
-import { isLoopback } from "../../../cluster-file/address.js";
-import { addressIn, isAnyAddress } from "../../../cluster-file/any-address.js";
-import { initialPeerUrl, isQualifiedFormOf } from "../../../cluster-file/flags/listed-peer-url.js";
-import type { ContainerListener } from "../../../cluster-file/workload.js";
-import { listenerFlags, usualUrls } from "./urls.js";
-import type { Settings } from "./values.js";
+import { isLoopback } from "../../../cluster-file/address.ts";
+import { addressIn, isAnyAddress } from "../../../cluster-file/any-address.ts";
+import { initialPeerUrl, isQualifiedFormOf } from "../../../cluster-file/flags/listed-peer-url.ts";
+import type { ContainerListener } from "../../../cluster-file/workload.ts";
+import { listenerFlags, usualUrls } from "./urls.ts";
+import type { Settings } from "./values.ts";
 
 export interface MemberInContainer {
   readonly settings: Settings;

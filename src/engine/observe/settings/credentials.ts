@@ -1,11 +1,11 @@
 /** With which of a member's own files a client is accepted at its ports. Pure. */
 import type { X509Certificate } from "node:crypto";
 import { posix } from "node:path";
-import { usagesOf } from "../../../base/tls/certificate.js";
-import type { Port } from "../../../base/tls/side.js";
-import { pathFrom } from "./of-command.js";
-import type { Settings } from "./values.js";
-import { isIssuedBy } from "../../../base/tls/issuer.js";
+import { usagesOf } from "../../../base/tls/certificate.ts";
+import type { Port } from "../../../base/tls/side.ts";
+import { pathFrom } from "./of-command.ts";
+import type { Settings } from "./values.ts";
+import { isIssuedBy } from "../../../base/tls/issuer.ts";
 
 export interface LoginFiles {
   readonly ca?: string | undefined;

@@ -1,12 +1,12 @@
 /** What a definition says of the next start, through launchers, shells and scripts. Pure. */
-import { knownFlags, unknown, type Command } from "../flags.js";
-import { looksLikeScript } from "../shell/programs.js";
-import { isKnown } from "../shell/state.js";
-import { startBehindScript } from "../start-script.js";
-import { withoutLauncher } from "../unit-command.js";
-import { settingsOfCommand } from "./of-command.js";
-import type { Definition, SettingsReading, StartSettings } from "./reading.js";
-import { directoriesOf, type Directories } from "./directories.js";
+import { knownFlags, unknown, type Command } from "../flags.ts";
+import { looksLikeScript } from "../shell/programs.ts";
+import { isKnown } from "../shell/state.ts";
+import { startBehindScript } from "../start-script.ts";
+import { withoutLauncher } from "../unit-command.ts";
+import { settingsOfCommand } from "./of-command.ts";
+import type { Definition, SettingsReading, StartSettings } from "./reading.ts";
+import { directoriesOf, type Directories } from "./directories.ts";
 
 export interface DefinedStart extends StartSettings {
   /** etcd's command. Behind a script that was not read, it has only what is given to that script. */

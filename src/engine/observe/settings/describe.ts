@@ -2,14 +2,14 @@
  * What a member runs with, on every platform. Its process outranks its log, and its log outranks its definition. The
  * definition still decides what the next start gets, so both are kept. Pure.
  */
-import { versionOfImage } from "../../../base/versions/image.js";
-import { configurationFault, type ConfigurationFault } from "../configuration-file.js";
-import { isBootstrapFlag, type Flags } from "../flags.js";
-import { definedStart, directoriesOfNext, type DefinedStart } from "./defined-start.js";
-import { areSame, directoriesOf, type Directories } from "./directories.js";
-import { lastStart } from "./last-start.js";
-import { flagsWhere, settingsOfCommand } from "./of-command.js";
-import type { SettingsReading, StartSettings } from "./reading.js";
+import { versionOfImage } from "../../../base/versions/image.ts";
+import { configurationFault, type ConfigurationFault } from "../configuration-file.ts";
+import { isBootstrapFlag, type Flags } from "../flags.ts";
+import { definedStart, directoriesOfNext, type DefinedStart } from "./defined-start.ts";
+import { areSame, directoriesOf, type Directories } from "./directories.ts";
+import { lastStart } from "./last-start.ts";
+import { flagsWhere, settingsOfCommand } from "./of-command.ts";
+import type { SettingsReading, StartSettings } from "./reading.ts";
 
 /** The flags are those in use. While the member is down, they are those that its next start gets. */
 export interface Description extends StartSettings {

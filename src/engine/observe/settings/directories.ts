@@ -1,8 +1,8 @@
 /** Where a member keeps its data, and whether that outlives its container. Pure. */
 import { posix } from "node:path";
-import { pathFrom } from "./of-command.js";
-import type { StartSettings } from "./reading.js";
-import type { UnsafeData } from "../../../cluster-file/unsafe-data.js";
+import { pathFrom } from "./of-command.ts";
+import type { StartSettings } from "./reading.ts";
+import type { UnsafeData } from "../../../cluster-file/unsafe-data.ts";
 
 /** Absolute, and as etcd sees them. */
 export interface Directories {

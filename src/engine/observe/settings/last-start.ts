@@ -1,11 +1,11 @@
 /** What a member's last start has really got, by its process or else by its log. Pure. */
-import { defaultPeerUrl, mayBeOfDefaultRoute } from "../../members/bootstrapped.js";
-import type { Flags } from "../flags.js";
-import type { DefinedStart } from "./defined-start.js";
-import { flagsWhere, settingsOfCommand } from "./of-command.js";
-import type { LoggedStart, SettingsReading, StartSettings } from "./reading.js";
-import { urlsIn } from "./urls.js";
-import { flagsFrom } from "./values.js";
+import { defaultPeerUrl, mayBeOfDefaultRoute } from "../../members/bootstrapped.ts";
+import type { Flags } from "../flags.ts";
+import type { DefinedStart } from "./defined-start.ts";
+import { flagsWhere, settingsOfCommand } from "./of-command.ts";
+import type { LoggedStart, SettingsReading, StartSettings } from "./reading.ts";
+import { urlsIn } from "./urls.ts";
+import { flagsFrom } from "./values.ts";
 
 /** etcd logs these as they were given, so a difference shows that a file was edited since. */
 const placing = [

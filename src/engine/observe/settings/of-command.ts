@@ -1,9 +1,9 @@
 /** The settings that etcd takes from its own command line, its variables and its configuration file. Pure. */
 import { posix } from "node:path";
-import { byText } from "../by-text.js";
-import { configurationFault, configurationFlags } from "../configuration-file.js";
-import { configurationFileOf, flagsInForce, type Command, type Flags } from "../flags.js";
-import type { SettingsReading, StartSettings } from "./reading.js";
+import { byText } from "../by-text.ts";
+import { configurationFault, configurationFlags } from "../configuration-file.ts";
+import { configurationFileOf, flagsInForce, type Command, type Flags } from "../flags.ts";
+import type { SettingsReading, StartSettings } from "./reading.ts";
 
 /** Values may still have parts that are `unknown`. */
 export function settingsOfCommand(

@@ -1,5 +1,5 @@
 /** What an image adds to the command of a container or a pod. Pure. */
-import type { Definition } from "./reading.js";
+import type { Definition } from "./reading.ts";
 
 export const isBitnami = ({ image = "", environment }: Pick<Definition, "image" | "environment">): boolean =>
   /bitnami/.test(image) || ["BITNAMI_DEBUG", "BITNAMI_APP_NAME"].some((name) => name in environment);

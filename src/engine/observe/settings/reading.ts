@@ -1,7 +1,7 @@
 /** What the reader of a unit, a container or a pod has found. Paths are those that etcd sees. Types only. */
-import type { Command, Flags } from "../flags.js";
-import type { Scripts } from "../start-script.js";
-import type { Settings } from "./values.js";
+import type { Command, Flags } from "../flags.ts";
+import type { Scripts } from "../start-script.ts";
+import type { Settings } from "./values.ts";
 
 export interface SettingsReading {
   /** undefined when it was not read, or nothing would start the member again. */

@@ -1,10 +1,10 @@
 /** At which URL a member on a machine is asked. The answer depends on where the question comes from. Pure. */
-import type { PublishedPorts } from "../../../adapters/host/host.js";
-import { isAnyAddress, isLoopback } from "../../../cluster-file/address.js";
-import { isIpHost } from "../../../cluster-file/any-address.js";
-import type { Url } from "../../../cluster-file/resolve/endpoint.js";
-import type { Flags } from "../flags.js";
-import { advertisedUrls, boundUrls, dialable, urlsIn, writtenPeerUrl, type Listener } from "./urls.js";
+import type { PublishedPorts } from "../../../adapters/host/host.ts";
+import { isAnyAddress, isLoopback } from "../../../cluster-file/address.ts";
+import { isIpHost } from "../../../cluster-file/any-address.ts";
+import type { Url } from "../../../cluster-file/resolve/endpoint.ts";
+import type { Flags } from "../flags.ts";
+import { advertisedUrls, boundUrls, dialable, urlsIn, writtenPeerUrl, type Listener } from "./urls.ts";
 
 export interface MemberOnHost {
   readonly flags: Flags;

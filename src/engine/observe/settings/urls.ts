@@ -1,8 +1,8 @@
 /** The URLs that a member binds and advertises. Pure. */
-import { isAnyAddress, isLoopback, parseAddress, urlOf } from "../../../cluster-file/address.js";
-import { initialPeerUrl, isQualifiedFormOf } from "../../../cluster-file/flags/listed-peer-url.js";
-import { splitUrl, type Url } from "../../../cluster-file/resolve/endpoint.js";
-import type { Flags } from "../flags.js";
+import { isAnyAddress, isLoopback, parseAddress, urlOf } from "../../../cluster-file/address.ts";
+import { initialPeerUrl, isQualifiedFormOf } from "../../../cluster-file/flags/listed-peer-url.ts";
+import { splitUrl, type Url } from "../../../cluster-file/resolve/endpoint.ts";
+import type { Flags } from "../flags.ts";
 
 /** A mistyped address or port cannot be dialled, so its URL is left out. */
 export const urlsIn = (text: string | undefined): Url[] =>

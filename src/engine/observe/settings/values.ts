@@ -1,5 +1,5 @@
 /** A member's flags as plain values, without their sources. Pure. */
-import type { Flags, Source } from "../flags.js";
+import type { Flags, Source } from "../flags.ts";
 
 export type Settings = Readonly<Record<string, string>>;
 

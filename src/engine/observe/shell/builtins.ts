@@ -1,8 +1,8 @@
 /** The simple commands whose result follows from their arguments and from what is known of files. Pure. */
 import { posix } from "node:path";
-import { unknown } from "../flags.js";
-import { holdsTest, type FileAt } from "./conditions.js";
-import { isKnown, outcomeOf, variableIn, withOutput, withVariable, type Outcome, type ShellState } from "./state.js";
+import { unknown } from "../flags.ts";
+import { holdsTest, type FileAt } from "./conditions.ts";
+import { isKnown, outcomeOf, variableIn, withOutput, withVariable, type Outcome, type ShellState } from "./state.ts";
 
 const operandsIn = (args: readonly string[]): string[] => args.filter((word) => !word.startsWith("-"));
 

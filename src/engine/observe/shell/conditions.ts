@@ -1,8 +1,8 @@
 /** Decides the conditions of `test`, `[` and `[[`. Each function returns undefined when both results are possible. Pure. */
 import type { TestExpression } from "unbash";
-import { unknown } from "../flags.js";
-import { isKnown } from "./state.js";
-import { matches, textOf, type Expanding } from "./words.js";
+import { unknown } from "../flags.ts";
+import { isKnown } from "./state.ts";
+import { matches, textOf, type Expanding } from "./words.ts";
 
 export type KnownFile =
   | { readonly kind: "absent" }

@@ -1,7 +1,7 @@
 /** Follows every way through the lists, branches and loops of a script that its conditions leave open. Pure. */
 import type * as Syntax from "unbash";
-import { unknown } from "../flags.js";
-import { holdsExpression, type FileAt } from "./conditions.js";
+import { unknown } from "../flags.ts";
+import { holdsExpression, type FileAt } from "./conditions.ts";
 import {
   anyOf,
   either,
@@ -12,8 +12,8 @@ import {
   withVariable,
   type Outcome,
   type ShellState,
-} from "./state.js";
-import { fieldsOf, matches, textOf, type Expanding } from "./words.js";
+} from "./state.ts";
+import { fieldsOf, matches, textOf, type Expanding } from "./words.ts";
 
 export type ShellNode = Syntax.Script | Syntax.CompoundList | Syntax.Statement | Syntax.AndOr | Syntax.PipelineNode;
 

@@ -1,6 +1,6 @@
 /** What a script learns from `etcdctl endpoint health` while at most one member serves. Pure. */
-import { unknown } from "../flags.js";
-import { isKnown, outcomeOf, variableIn, withOutput, type Outcome, type ShellState } from "./state.js";
+import { unknown } from "../flags.ts";
+import { isKnown, outcomeOf, variableIn, withOutput, type Outcome, type ShellState } from "./state.ts";
 
 export interface SupposedHealth {
   /** The client URLs of all members. Any other endpoint, such as a balancer, may lead to the one that serves. */

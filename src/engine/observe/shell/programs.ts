@@ -1,6 +1,6 @@
 /** Tells from the words of a command whether it starts etcd, a shell or a script. Pure. */
 import { posix } from "node:path";
-import type { Command } from "../flags.js";
+import type { Command } from "../flags.ts";
 
 /** These run the command that follows their own arguments. */
 const launcher =

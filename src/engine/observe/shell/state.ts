@@ -1,5 +1,5 @@
 /** What is known of a shell at one point of a script, whichever branches have led there. Pure. */
-import { unknown } from "../flags.js";
+import { unknown } from "../flags.ts";
 
 export interface ShellState {
   /** A part of a value that only a real run could show is `unknown`. */

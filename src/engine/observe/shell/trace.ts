@@ -4,12 +4,12 @@
  */
 import { posix } from "node:path";
 import { parse, type Assignment, type Command as SimpleCommand } from "unbash";
-import { unknown, type Command } from "../flags.js";
-import { runBuiltin, withOptions } from "./builtins.js";
-import type { FileAt } from "./conditions.js";
-import { Flow, type Commands, type Scope, type ShellNode } from "./flow.js";
-import { runOnHealth, type SupposedHealth } from "./health.js";
-import { afterLaunchers, isShell, looksLikeScript, shellCallOf, startsEtcd } from "./programs.js";
+import { unknown, type Command } from "../flags.ts";
+import { runBuiltin, withOptions } from "./builtins.ts";
+import type { FileAt } from "./conditions.ts";
+import { Flow, type Commands, type Scope, type ShellNode } from "./flow.ts";
+import { runOnHealth, type SupposedHealth } from "./health.ts";
+import { afterLaunchers, isShell, looksLikeScript, shellCallOf, startsEtcd } from "./programs.ts";
 import {
   anyOf,
   isKnown,
@@ -19,8 +19,8 @@ import {
   withVariable,
   type Outcome,
   type ShellState,
-} from "./state.js";
-import { fieldsOf, textOf, valueOf, type Expanding } from "./words.js";
+} from "./state.ts";
+import { fieldsOf, textOf, valueOf, type Expanding } from "./words.ts";
 
 export interface Surroundings {
   /** The texts of scripts, by the word that names each. */

@@ -1,7 +1,7 @@
 /** Expands the words of a shell command, as far as the script and its variables decide them. Pure. */
 import type { Assignment, ParameterExpansionPart, ParsedScript, Word, WordPart } from "unbash";
-import { unknown } from "../flags.js";
-import { isKnown, limited, variableIn, type ShellState } from "./state.js";
+import { unknown } from "../flags.ts";
+import { isKnown, limited, variableIn, type ShellState } from "./state.ts";
 
 export interface Expanding {
   readonly state: ShellState;

@@ -1,15 +1,15 @@
 /** What a cluster offers to its clients, now or after a plan. */
-import { everyone, type Spec } from "../../../cluster-file/spec.js";
-import type { AuthFacts, Facts, MemberFacts } from "../../observe/facts.js";
-import { readListing } from "../../observe/member-list.js";
-import { settingOf } from "../../observe/member-start.js";
-import { reachableHost, servingUrl, type Observation } from "../../observe/observation.js";
-import { casIn } from "../../observe/trusted-cas.js";
-import { servesBothWays } from "../desired.js";
-import { memberSide, type Side } from "../../../base/tls/side.js";
-import { tlsStateOf } from "../../observe/member-tls.js";
-import { withBothSchemes } from "../../observe/clients/observe-clients.js";
-import { listenUrlsOf } from "../../observe/clients/aliases.js";
+import { everyone, type Spec } from "../../../cluster-file/spec.ts";
+import type { AuthFacts, Facts, MemberFacts } from "../../observe/facts.ts";
+import { readListing } from "../../observe/member-list.ts";
+import { settingOf } from "../../observe/member-start.ts";
+import { reachableHost, servingUrl, type Observation } from "../../observe/observation.ts";
+import { casIn } from "../../observe/trusted-cas.ts";
+import { servesBothWays } from "../desired.ts";
+import { memberSide, type Side } from "../../../base/tls/side.ts";
+import { tlsStateOf } from "../../observe/member-tls.ts";
+import { withBothSchemes } from "../../observe/clients/observe-clients.ts";
+import { listenUrlsOf } from "../../observe/clients/aliases.ts";
 
 export interface ClientAccess {
   /** These are the client URLs of all members. A member that is down keeps its URLs. */

@@ -1,9 +1,9 @@
 /** The clients that a change of the CA waits for, before the members get certificates of the new one. */
-import { certificateNameOf } from "../../../cluster-file/clients/every-kind.js";
-import type { ListedClient } from "../../../cluster-file/clients/listed-client.js";
-import type { Facts } from "../../observe/facts.js";
-import { casIn, includesAll } from "../../observe/trusted-cas.js";
-import type { PlanRequest } from "../request.js";
+import { certificateNameOf } from "../../../cluster-file/clients/every-kind.ts";
+import type { ListedClient } from "../../../cluster-file/clients/listed-client.ts";
+import type { Facts } from "../../observe/facts.ts";
+import { casIn, includesAll } from "../../observe/trusted-cas.ts";
+import type { PlanRequest } from "../request.ts";
 
 /** Those that have only a certificate from `certs issue` or from an export, by its name. */
 export function awaitedCertificates({ spec, trustAnchors }: PlanRequest): string[] {

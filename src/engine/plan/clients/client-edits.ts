@@ -1,11 +1,11 @@
 /** The edits that the operator has to make on a client's host, one sentence each. quorate edits no unit itself. */
-import type { UnitRequirement } from "../../../adapters/host/host.js";
-import { adviceWord } from "../../../base/errors/advice.js";
-import { memberNamed } from "../../../cluster-file/spec.js";
-import type { ClientFacts } from "../../observe/clients/client-facts.js";
-import type { Facts } from "../../observe/facts.js";
-import type { Problem } from "../plan.js";
-import { seenIn, type ClientScene, type ClientWithFacts } from "./scene.js";
+import type { UnitRequirement } from "../../../adapters/host/host.ts";
+import { adviceWord } from "../../../base/errors/advice.ts";
+import { memberNamed } from "../../../cluster-file/spec.ts";
+import type { ClientFacts } from "../../observe/clients/client-facts.ts";
+import type { Facts } from "../../observe/facts.ts";
+import type { Problem } from "../plan.ts";
+import { seenIn, type ClientScene, type ClientWithFacts } from "./scene.ts";
 
 /** Such a unit keeps its endpoints, since a balancer's address cannot come from quorate's file. */
 export const usesOnlyBalancers = ({ flags, balancers }: ClientFacts): boolean =>

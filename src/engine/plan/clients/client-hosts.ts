@@ -1,7 +1,7 @@
 /** What is really on the host of each listed client, for `status` and the page. */
-import type { SeenClient, UnseenClient } from "../../observe/clients/client-observation.js";
-import type { Observation } from "../../observe/observation.js";
-import type { ClientHost } from "./client-host.js";
+import type { SeenClient, UnseenClient } from "../../observe/clients/client-observation.ts";
+import type { Observation } from "../../observe/observation.ts";
+import type { ClientHost } from "./client-host.ts";
 
 export const clientHostsIn = ({ clients }: Pick<Observation, "clients">): ClientHost[] | undefined =>
   clients && Object.entries(clients.hosts).map(([name, seen]) => ({ name, ...describe(seen) }));

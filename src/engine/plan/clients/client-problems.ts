@@ -1,19 +1,19 @@
 /** Warnings that name clients which are cut off or out of date, with the commands that mend them. */
-import { byHand, quorate } from "../../../base/errors/advice.js";
-import type { Remedy } from "../../../base/errors/remedy.js";
-import { missingLines } from "../../../cluster-file/needed-user.js";
-import type { Spec } from "../../../cluster-file/spec.js";
-import { adviceFor } from "../../../platforms/of-cluster.js";
-import { factsOf } from "../../observe/facts-of.js";
-import { equal } from "../../observe/facts.js";
-import type { Observation } from "../../observe/observation.js";
-import { goals } from "../goals/goals.js";
-import { refused, type Plan, type Problem } from "../plan.js";
-import { accessOf } from "./access.js";
-import { judgeClient, type Client, type ClientFault } from "./judge-client.js";
-import { listedProblems } from "./listed-problems.js";
-import { clientSceneOf } from "./scene.js";
-import type { ClientHost } from "./client-host.js";
+import { byHand, quorate } from "../../../base/errors/advice.ts";
+import type { Remedy } from "../../../base/errors/remedy.ts";
+import { missingLines } from "../../../cluster-file/needed-user.ts";
+import type { Spec } from "../../../cluster-file/spec.ts";
+import { adviceFor } from "../../../platforms/of-cluster.ts";
+import { factsOf } from "../../observe/facts-of.ts";
+import { equal } from "../../observe/facts.ts";
+import type { Observation } from "../../observe/observation.ts";
+import { goals } from "../goals/goals.ts";
+import { refused, type Plan, type Problem } from "../plan.ts";
+import { accessOf } from "./access.ts";
+import { judgeClient, type Client, type ClientFault } from "./judge-client.ts";
+import { listedProblems } from "./listed-problems.ts";
+import { clientSceneOf } from "./scene.ts";
+import type { ClientHost } from "./client-host.ts";
 
 export interface KnownClient extends Client {
   /** This remedy gives the client the present settings. */

@@ -1,15 +1,15 @@
 /** The stages that bring the listed clients and kubeadm's ConfigMap up to date. */
-import { isApiServer } from "../../../cluster-file/clients/listed-client.js";
-import { isPaused, type ClientFacts } from "../../observe/clients/client-facts.js";
-import { tlsParts, type EtcdFlags } from "../../observe/clients/etcd-flags.js";
-import { equal, type Facts } from "../../observe/facts.js";
-import { runningQuorum } from "../../observe/quorum.js";
-import type { ProposedStage } from "../request.js";
-import { besideBalancers, endpointsForClients, nextUpdate, type UpdateScope, type UpdateStep } from "./next-update.js";
-import { clientsIn, seenIn, type ClientScene, type ClientWithFacts } from "./scene.js";
-import { interruptionBy, objectionToUpdate } from "./objections.js";
-import { isLoopback } from "../../../cluster-file/address.js";
-import { hostsIn } from "../../observe/clients/aliases.js";
+import { isApiServer } from "../../../cluster-file/clients/listed-client.ts";
+import { isPaused, type ClientFacts } from "../../observe/clients/client-facts.ts";
+import { tlsParts, type EtcdFlags } from "../../observe/clients/etcd-flags.ts";
+import { equal, type Facts } from "../../observe/facts.ts";
+import { runningQuorum } from "../../observe/quorum.ts";
+import type { ProposedStage } from "../request.ts";
+import { besideBalancers, endpointsForClients, nextUpdate, type UpdateScope, type UpdateStep } from "./next-update.ts";
+import { clientsIn, seenIn, type ClientScene, type ClientWithFacts } from "./scene.ts";
+import { interruptionBy, objectionToUpdate } from "./objections.ts";
+import { isLoopback } from "../../../cluster-file/address.ts";
+import { hostsIn } from "../../observe/clients/aliases.ts";
 
 /** The update of a client, unless it would do harm, or no quorum could make the client ready again. */
 export function safeUpdate(

@@ -1,17 +1,17 @@
 /** The users that the listed clients need, and that the cluster file lacks. */
-import type { AuthSpec, LiveUsers } from "../../../cluster-file/auth-spec.js";
-import { keysBelow } from "../../../cluster-file/clients/flannel.js";
-import type { ListedClient } from "../../../cluster-file/clients/listed-client.js";
-import { overlaps, parseGrant, prefixGrant } from "../../../cluster-file/grant.js";
-import type { Spec } from "../../../cluster-file/spec.js";
+import type { AuthSpec, LiveUsers } from "../../../cluster-file/auth-spec.ts";
+import { keysBelow } from "../../../cluster-file/clients/flannel.ts";
+import type { ListedClient } from "../../../cluster-file/clients/listed-client.ts";
+import { overlaps, parseGrant, prefixGrant } from "../../../cluster-file/grant.ts";
+import type { Spec } from "../../../cluster-file/spec.ts";
 import {
   additionForClient,
   withAddition,
   type UserAddition,
   type WithUsers,
-} from "../../../cluster-file/user-addition.js";
-import type { ClientsObservation } from "../../observe/clients/client-observation.js";
-import type { Observation } from "../../observe/observation.js";
+} from "../../../cluster-file/user-addition.ts";
+import type { ClientsObservation } from "../../observe/clients/client-observation.ts";
+import type { Observation } from "../../observe/observation.ts";
 
 export interface ClientUsers {
   readonly auth: AuthSpec;

@@ -1,29 +1,29 @@
 /** Says what a plan leaves undone for the sake of a listed client, and what the operator can do about it. */
-import type { Problem, Plan } from "../plan.js";
-import { adviceWord, byHand, namesText, quorate } from "../../../base/errors/advice.js";
-import type { Remedy } from "../../../base/errors/remedy.js";
-import type { ListedClient } from "../../../cluster-file/clients/listed-client.js";
-import { adviceFor } from "../../../platforms/of-cluster.js";
-import { isPaused } from "../../observe/clients/client-facts.js";
-import type { Facts } from "../../observe/facts.js";
-import type { PlanRequest } from "../request.js";
-import { upWithKey } from "../hazards/own-certificate.js";
-import { phaseOf } from "../trust-phase.js";
-import { awaitedClients } from "./awaited-clients.js";
-import { safeUpdate } from "./client-stages.js";
-import { endpointsForClients, foreignOverrides, nextUpdate, type UpdateScope } from "./next-update.js";
-import { clientsIn, seenIn, type ClientScene, type ClientWithFacts } from "./scene.js";
-import type { Stranding } from "./stranding.js";
-import { flagNamesOf } from "../../observe/clients/etcd-flags.js";
+import type { Problem, Plan } from "../plan.ts";
+import { adviceWord, byHand, namesText, quorate } from "../../../base/errors/advice.ts";
+import type { Remedy } from "../../../base/errors/remedy.ts";
+import type { ListedClient } from "../../../cluster-file/clients/listed-client.ts";
+import { adviceFor } from "../../../platforms/of-cluster.ts";
+import { isPaused } from "../../observe/clients/client-facts.ts";
+import type { Facts } from "../../observe/facts.ts";
+import type { PlanRequest } from "../request.ts";
+import { upWithKey } from "../hazards/own-certificate.ts";
+import { phaseOf } from "../trust-phase.ts";
+import { awaitedClients } from "./awaited-clients.ts";
+import { safeUpdate } from "./client-stages.ts";
+import { endpointsForClients, foreignOverrides, nextUpdate, type UpdateScope } from "./next-update.ts";
+import { clientsIn, seenIn, type ClientScene, type ClientWithFacts } from "./scene.ts";
+import type { Stranding } from "./stranding.ts";
+import { flagNamesOf } from "../../observe/clients/etcd-flags.ts";
 import {
   asExpected,
   requiredFormerMembers,
   requirementEdits,
   settingsEdits,
   usesOnlyBalancers,
-} from "./client-edits.js";
-import { objectionToUpdate } from "./objections.js";
-import type { ErrorCode } from "../../../base/errors/errors.js";
+} from "./client-edits.ts";
+import { objectionToUpdate } from "./objections.ts";
+import type { ErrorCode } from "../../../base/errors/errors.ts";
 
 const up = quorate("up");
 

@@ -1,11 +1,11 @@
 /** A delivery changes only the connection. flannel keeps its prefix, unless the cluster file names another. */
-import { byHand, quorate } from "../../../base/errors/advice.js";
-import type { ConsumersSpec } from "../../../cluster-file/spec.js";
-import { adviceFor } from "../../../platforms/of-cluster.js";
-import type { ClientFacts } from "../../observe/clients/client-facts.js";
-import type { Facts } from "../../observe/facts.js";
-import type { ClientProblem } from "./client-problems.js";
-import { clientsIn, type ClientScene } from "./scene.js";
+import { byHand, quorate } from "../../../base/errors/advice.ts";
+import type { ConsumersSpec } from "../../../cluster-file/spec.ts";
+import { adviceFor } from "../../../platforms/of-cluster.ts";
+import type { ClientFacts } from "../../observe/clients/client-facts.ts";
+import type { Facts } from "../../observe/facts.ts";
+import type { ClientProblem } from "./client-problems.ts";
+import { clientsIn, type ClientScene } from "./scene.ts";
 
 /** flanneld waits for ever at a prefix without a network. */
 const hasNamedNetwork = ({ seen }: ClientScene): boolean => seen.hasNamedNetwork === true;

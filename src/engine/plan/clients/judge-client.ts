@@ -1,10 +1,10 @@
 /** Whether a client can use the cluster with the settings that it has. Plans, `status` and `serve` all ask this. */
-import { allows, type NeededUser } from "../../../cluster-file/needed-user.js";
-import { equal } from "../../observe/facts.js";
-import type { ClientAccess } from "./access.js";
-import { canDial } from "../../../base/tls/can-dial.js";
-import type { LeafCertificate } from "../../../base/tls/certificate.js";
-import { clientSide, memberSide } from "../../../base/tls/side.js";
+import { allows, type NeededUser } from "../../../cluster-file/needed-user.ts";
+import { equal } from "../../observe/facts.ts";
+import type { ClientAccess } from "./access.ts";
+import { canDial } from "../../../base/tls/can-dial.ts";
+import type { LeafCertificate } from "../../../base/tls/certificate.ts";
+import { clientSide, memberSide } from "../../../base/tls/side.ts";
 
 /** A program that uses the cluster. A field that is undefined is unknown. */
 export interface Client {

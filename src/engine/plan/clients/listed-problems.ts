@@ -1,26 +1,26 @@
 /** What is wrong with the listed clients, now or after a plan. Plans, `status` and `serve` all ask this. */
-import { refused, type Plan, type Problem } from "../plan.js";
-import { byHand, namesText, quorate } from "../../../base/errors/advice.js";
-import type { ErrorCode } from "../../../base/errors/errors.js";
-import { isApiServer } from "../../../cluster-file/clients/listed-client.js";
-import type { Spec } from "../../../cluster-file/spec.js";
-import { adviceFor } from "../../../platforms/of-cluster.js";
-import { isPaused, noCa, noCredentials } from "../../observe/clients/client-facts.js";
-import { kubeadmConfigMap } from "../../observe/clients/external-etcd.js";
-import type { Facts } from "../../observe/facts.js";
-import { partsOf } from "../../steps/update-client.js";
-import type { ClientProblem } from "./client-problems.js";
-import { updateConfigMap } from "./client-stages.js";
-import { adviceForClient, adviceForFormerUnits, inWords, type ListedFault } from "./client-waits.js";
-import { nextUpdate, type UpdateScope } from "./next-update.js";
-import { isServed, leadsTo, reachOf } from "./reach.js";
-import { clientsIn, seenIn, type ClientScene, type ClientWithFacts } from "./scene.js";
-import { effectOf } from "../../steps/kinds.js";
-import type { RestartClient } from "../../steps/restart-client.js";
-import { requiredFormerMembers, settingsEdits, usesOnlyBalancers } from "./client-edits.js";
-import { prefixProblems } from "./flannel-prefix.js";
-import { isOnlyReady, objectionToUpdate } from "./objections.js";
-import { unansweredFault } from "./unanswered.js";
+import { refused, type Plan, type Problem } from "../plan.ts";
+import { byHand, namesText, quorate } from "../../../base/errors/advice.ts";
+import type { ErrorCode } from "../../../base/errors/errors.ts";
+import { isApiServer } from "../../../cluster-file/clients/listed-client.ts";
+import type { Spec } from "../../../cluster-file/spec.ts";
+import { adviceFor } from "../../../platforms/of-cluster.ts";
+import { isPaused, noCa, noCredentials } from "../../observe/clients/client-facts.ts";
+import { kubeadmConfigMap } from "../../observe/clients/external-etcd.ts";
+import type { Facts } from "../../observe/facts.ts";
+import { partsOf } from "../../steps/update-client.ts";
+import type { ClientProblem } from "./client-problems.ts";
+import { updateConfigMap } from "./client-stages.ts";
+import { adviceForClient, adviceForFormerUnits, inWords, type ListedFault } from "./client-waits.ts";
+import { nextUpdate, type UpdateScope } from "./next-update.ts";
+import { isServed, leadsTo, reachOf } from "./reach.ts";
+import { clientsIn, seenIn, type ClientScene, type ClientWithFacts } from "./scene.ts";
+import { effectOf } from "../../steps/kinds.ts";
+import type { RestartClient } from "../../steps/restart-client.ts";
+import { requiredFormerMembers, settingsEdits, usesOnlyBalancers } from "./client-edits.ts";
+import { prefixProblems } from "./flannel-prefix.ts";
+import { isOnlyReady, objectionToUpdate } from "./objections.ts";
+import { unansweredFault } from "./unanswered.ts";
 
 export const unfitClients = ({ clients = {} }: Facts, severity: Problem["severity"]): ClientProblem[] =>
   Object.entries(clients).flatMap(([client, { obstacle }]) => {

@@ -1,19 +1,19 @@
 /** The step that brings one listed client up to date with the cluster as it is at some stage. */
-import { digestOf } from "../../../base/files/digest.js";
-import { settingsFileText } from "../../../cluster-file/clients/every-kind.js";
-import { isApiServer } from "../../../cluster-file/clients/listed-client.js";
-import type { Spec } from "../../../cluster-file/spec.js";
-import { noCa, type ClientFacts } from "../../observe/clients/client-facts.js";
-import { isSameSet, type EtcdFlags } from "../../observe/clients/etcd-flags.js";
-import { equal, factsAbout, type Facts } from "../../observe/facts.js";
-import { isVoter } from "../../observe/quorum.js";
-import { casIn, includesAll } from "../../observe/trusted-cas.js";
-import { pathsWrittenBy } from "../../steps/deliver-to-client.js";
-import type { RestartClient } from "../../steps/restart-client.js";
-import type { ClientUpdate, UpdateClient } from "../../steps/update-client.js";
-import { isServed, reachOf, servingPorts } from "./reach.js";
-import { clientsIn, seenIn, type ClientScene, type ClientWithFacts } from "./scene.js";
-import { consumersFor } from "./flannel-prefix.js";
+import { digestOf } from "../../../base/files/digest.ts";
+import { settingsFileText } from "../../../cluster-file/clients/every-kind.ts";
+import { isApiServer } from "../../../cluster-file/clients/listed-client.ts";
+import type { Spec } from "../../../cluster-file/spec.ts";
+import { noCa, type ClientFacts } from "../../observe/clients/client-facts.ts";
+import { isSameSet, type EtcdFlags } from "../../observe/clients/etcd-flags.ts";
+import { equal, factsAbout, type Facts } from "../../observe/facts.ts";
+import { isVoter } from "../../observe/quorum.ts";
+import { casIn, includesAll } from "../../observe/trusted-cas.ts";
+import { pathsWrittenBy } from "../../steps/deliver-to-client.ts";
+import type { RestartClient } from "../../steps/restart-client.ts";
+import type { ClientUpdate, UpdateClient } from "../../steps/update-client.ts";
+import { isServed, reachOf, servingPorts } from "./reach.ts";
+import { clientsIn, seenIn, type ClientScene, type ClientWithFacts } from "./scene.ts";
+import { consumersFor } from "./flannel-prefix.ts";
 
 export type UpdateStep = UpdateClient | RestartClient;
 

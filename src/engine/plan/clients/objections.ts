@@ -1,13 +1,13 @@
 /** Why a listed client must not get its update now. */
-import { byHand, namesText, quorate } from "../../../base/errors/advice.js";
-import type { Remedy } from "../../../base/errors/remedy.js";
-import { isApiServer } from "../../../cluster-file/clients/listed-client.js";
-import type { Facts } from "../../observe/facts.js";
-import { effectOf } from "../../steps/kinds.js";
-import type { RestartClient } from "../../steps/restart-client.js";
-import { otherApiServers, type UpdateStep } from "./next-update.js";
-import { isServed, reachOf } from "./reach.js";
-import type { ClientScene, ClientWithFacts } from "./scene.js";
+import { byHand, namesText, quorate } from "../../../base/errors/advice.ts";
+import type { Remedy } from "../../../base/errors/remedy.ts";
+import { isApiServer } from "../../../cluster-file/clients/listed-client.ts";
+import type { Facts } from "../../observe/facts.ts";
+import { effectOf } from "../../steps/kinds.ts";
+import type { RestartClient } from "../../steps/restart-client.ts";
+import { otherApiServers, type UpdateStep } from "./next-update.ts";
+import { isServed, reachOf } from "./reach.ts";
+import type { ClientScene, ClientWithFacts } from "./scene.ts";
 
 export interface Objection {
   /** A clause. */

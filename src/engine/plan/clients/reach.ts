@@ -1,19 +1,19 @@
 /** Asks the rule of new connections about a listed client and each member. */
-import { invariant } from "../../../base/errors/errors.js";
-import { canDial, obstacleText } from "../../../base/tls/can-dial.js";
-import { clientSide, type Side } from "../../../base/tls/side.js";
-import { clientKinds } from "../../../cluster-file/clients/every-kind.js";
-import type { ListedClient } from "../../../cluster-file/clients/listed-client.js";
-import { allows } from "../../../cluster-file/needed-user.js";
-import type { Spec } from "../../../cluster-file/spec.js";
-import type { ClientUse } from "../../observe/clients/client-facts.js";
-import type { Facts } from "../../observe/facts.js";
-import { isLive, isVoter } from "../../observe/quorum.js";
-import { casIn, loadedCas } from "../../observe/trusted-cas.js";
-import type { ClientPort } from "./access.js";
-import type { ClientScene } from "./scene.js";
-import { addressIn } from "../../../cluster-file/any-address.js";
-import { accepts } from "../../observe/clients/aliases.js";
+import { invariant } from "../../../base/errors/errors.ts";
+import { canDial, obstacleText } from "../../../base/tls/can-dial.ts";
+import { clientSide, type Side } from "../../../base/tls/side.ts";
+import { clientKinds } from "../../../cluster-file/clients/every-kind.ts";
+import type { ListedClient } from "../../../cluster-file/clients/listed-client.ts";
+import { allows } from "../../../cluster-file/needed-user.ts";
+import type { Spec } from "../../../cluster-file/spec.ts";
+import type { ClientUse } from "../../observe/clients/client-facts.ts";
+import type { Facts } from "../../observe/facts.ts";
+import { isLive, isVoter } from "../../observe/quorum.ts";
+import { casIn, loadedCas } from "../../observe/trusted-cas.ts";
+import type { ClientPort } from "./access.ts";
+import type { ClientScene } from "./scene.ts";
+import { addressIn } from "../../../cluster-file/any-address.ts";
+import { accepts } from "../../observe/clients/aliases.ts";
 
 export interface ClientReach {
   /** The running voters at its endpoints. */

@@ -1,14 +1,14 @@
 /** What the rules for listed clients need besides the facts. */
-import type { ListedClient } from "../../../cluster-file/clients/listed-client.js";
-import type { Spec } from "../../../cluster-file/spec.js";
-import type { ClientFacts } from "../../observe/clients/client-facts.js";
-import type { ClientsObservation, SeenClient } from "../../observe/clients/client-observation.js";
-import type { Facts } from "../../observe/facts.js";
-import type { Observation } from "../../observe/observation.js";
-import { casIn, includesAll } from "../../observe/trusted-cas.js";
-import type { TlsOutlook } from "../connections/simulate.js";
-import type { PlanRequest } from "../request.js";
-import { clientPortsOf, type ClientPort } from "./access.js";
+import type { ListedClient } from "../../../cluster-file/clients/listed-client.ts";
+import type { Spec } from "../../../cluster-file/spec.ts";
+import type { ClientFacts } from "../../observe/clients/client-facts.ts";
+import type { ClientsObservation, SeenClient } from "../../observe/clients/client-observation.ts";
+import type { Facts } from "../../observe/facts.ts";
+import type { Observation } from "../../observe/observation.ts";
+import { casIn, includesAll } from "../../observe/trusted-cas.ts";
+import type { TlsOutlook } from "../connections/simulate.ts";
+import type { PlanRequest } from "../request.ts";
+import { clientPortsOf, type ClientPort } from "./access.ts";
 
 export interface ClientChoices {
   /**

@@ -2,16 +2,16 @@
  * No stage leaves a listed client without a serving endpoint, without trust, or without a unit that it needs. The client
  * is updated right before such a stage, so it restarts as seldom as possible. If that cannot help, the stage waits.
  */
-import { namesText } from "../../../base/errors/advice.js";
-import type { ListedClient } from "../../../cluster-file/clients/listed-client.js";
-import type { Facts } from "../../observe/facts.js";
-import { effectOf, kindOf, startsProcess, type Step } from "../../steps/kinds.js";
-import type { PlanRequest, ProposedStage, Rule } from "../request.js";
-import { replacesExpiredCa } from "../trust-phase.js";
-import { safeUpdate, stageOfUpdates } from "./client-stages.js";
-import type { UpdateStep } from "./next-update.js";
-import { isServed, reachOf } from "./reach.js";
-import { clientsIn, type ClientScene, type ClientWithFacts } from "./scene.js";
+import { namesText } from "../../../base/errors/advice.ts";
+import type { ListedClient } from "../../../cluster-file/clients/listed-client.ts";
+import type { Facts } from "../../observe/facts.ts";
+import { effectOf, kindOf, startsProcess, type Step } from "../../steps/kinds.ts";
+import type { PlanRequest, ProposedStage, Rule } from "../request.ts";
+import { replacesExpiredCa } from "../trust-phase.ts";
+import { safeUpdate, stageOfUpdates } from "./client-stages.ts";
+import type { UpdateStep } from "./next-update.ts";
+import { isServed, reachOf } from "./reach.ts";
+import { clientsIn, type ClientScene, type ClientWithFacts } from "./scene.ts";
 
 /** A stage that waits for a client. */
 export interface Stranding extends ClientWithFacts {

@@ -1,11 +1,11 @@
 /** A listed client of whose endpoints none answers from its host, although members serve. */
-import { adviceWord, byHand, quorate } from "../../../base/errors/advice.js";
-import type { Facts } from "../../observe/facts.js";
-import { settingsEdits } from "./client-edits.js";
-import type { ClientAdvice, ListedFault } from "./client-waits.js";
-import { endpointsForClients } from "./next-update.js";
-import { reachOf, servingPorts } from "./reach.js";
-import { seenIn, type ClientScene, type ClientWithFacts } from "./scene.js";
+import { adviceWord, byHand, quorate } from "../../../base/errors/advice.ts";
+import type { Facts } from "../../observe/facts.ts";
+import { settingsEdits } from "./client-edits.ts";
+import type { ClientAdvice, ListedFault } from "./client-waits.ts";
+import { endpointsForClients } from "./next-update.ts";
+import { reachOf, servingPorts } from "./reach.ts";
+import { seenIn, type ClientScene, type ClientWithFacts } from "./scene.ts";
 
 /** What the host has found holds only until a step changes something. A cluster that is down has its own report. */
 export function unansweredFault(scene: ClientScene, listed: ClientWithFacts, now: Facts): ListedFault | undefined {

@@ -1,21 +1,21 @@
 /** The rules, the hazard and the waits by which a goal looks after the listed clients. Without any, they do nothing. */
-import type { ErrorCode } from "../../../base/errors/errors.js";
-import { adviceFor } from "../../../platforms/of-cluster.js";
-import type { Facts } from "../../observe/facts.js";
-import { isLive, isVoter } from "../../observe/quorum.js";
-import { isClientStep } from "../../steps/kinds.js";
-import type { ClientCare } from "../goals/goal.js";
-import type { HazardCheck } from "../hazards.js";
-import { upWithKey } from "../hazards/own-certificate.js";
-import { refuse, type Problem } from "../plan.js";
-import type { PlanRequest, Rule } from "../request.js";
-import { membersAt } from "../restoration.js";
-import { pauseApiServers, type ClientRule } from "./client-stages.js";
-import { waitOfStage, waitsOfCaChange, waitsOfRestarts } from "./client-waits.js";
-import { unfitClients } from "./listed-problems.js";
-import { lackOfPair } from "./next-update.js";
-import { clientsIn, type ClientScene } from "./scene.js";
-import { nextWithoutStranding } from "./stranding.js";
+import type { ErrorCode } from "../../../base/errors/errors.ts";
+import { adviceFor } from "../../../platforms/of-cluster.ts";
+import type { Facts } from "../../observe/facts.ts";
+import { isLive, isVoter } from "../../observe/quorum.ts";
+import { isClientStep } from "../../steps/kinds.ts";
+import type { ClientCare } from "../goals/goal.ts";
+import type { HazardCheck } from "../hazards.ts";
+import { upWithKey } from "../hazards/own-certificate.ts";
+import { refuse, type Problem } from "../plan.ts";
+import type { PlanRequest, Rule } from "../request.ts";
+import { membersAt } from "../restoration.ts";
+import { pauseApiServers, type ClientRule } from "./client-stages.ts";
+import { waitOfStage, waitsOfCaChange, waitsOfRestarts } from "./client-waits.ts";
+import { unfitClients } from "./listed-problems.ts";
+import { lackOfPair } from "./next-update.ts";
+import { clientsIn, type ClientScene } from "./scene.ts";
+import { nextWithoutStranding } from "./stranding.ts";
 
 const sceneToChange = ({ clientScene }: PlanRequest): ClientScene | undefined =>
   clientScene?.choices.clients === "leave" ? undefined : clientScene;

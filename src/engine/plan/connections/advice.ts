@@ -1,14 +1,14 @@
 /** What to do about a connection that is broken, or would be. A way around it is advised only after it was planned. */
-import { byHand, quorate } from "../../../base/errors/advice.js";
-import type { Remedy } from "../../../base/errors/remedy.js";
-import type { Obstacle } from "../../../base/tls/can-dial.js";
-import { factsAbout } from "../../observe/facts.js";
-import type { NewConnection } from "../../observe/new-connections.js";
-import { effectOf } from "../../steps/kinds.js";
-import { refused } from "../plan.js";
-import { brokenAtEnd, type Cut } from "./first-cut.js";
-import { bestOrder, isSafe } from "./orders.js";
-import type { TlsContext } from "./simulate.js";
+import { byHand, quorate } from "../../../base/errors/advice.ts";
+import type { Remedy } from "../../../base/errors/remedy.ts";
+import type { Obstacle } from "../../../base/tls/can-dial.ts";
+import { factsAbout } from "../../observe/facts.ts";
+import type { NewConnection } from "../../observe/new-connections.ts";
+import { effectOf } from "../../steps/kinds.ts";
+import { refused } from "../plan.ts";
+import { brokenAtEnd, type Cut } from "./first-cut.ts";
+import { bestOrder, isSafe } from "./orders.ts";
+import type { TlsContext } from "./simulate.ts";
 
 export function remedyFor(context: TlsContext, { connection, kind }: Cut): Remedy {
   const up: TlsContext = {

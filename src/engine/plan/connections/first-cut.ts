@@ -1,8 +1,8 @@
 /** Finds the connection that a plan would cut. What is broken already may stay broken, so that it can be mended. */
-import type { MemberFacts } from "../../observe/facts.js";
-import { isBroken, type NewConnection } from "../../observe/new-connections.js";
-import { isHealthy } from "../../observe/quorum.js";
-import type { Checkpoint } from "./simulate.js";
+import type { MemberFacts } from "../../observe/facts.ts";
+import { isBroken, type NewConnection } from "../../observe/new-connections.ts";
+import { isHealthy } from "../../observe/quorum.ts";
+import type { Checkpoint } from "./simulate.ts";
 
 export interface Cut {
   readonly connection: NewConnection;

@@ -2,16 +2,16 @@
  * Where two members that are meant to run, or quorate and a member, could open a new connection, they still can after
  * every stage. A plan that has no such order is refused.
  */
-import { adviceFor } from "../../../platforms/of-cluster.js";
-import { connectionText } from "../../observe/new-connections.js";
-import { converge } from "../converge.js";
-import type { HazardContext } from "../hazards.js";
-import { refuse, type Plan, type Problem } from "../plan.js";
-import type { PlanRequest } from "../request.js";
-import { remedyFor } from "./advice.js";
-import { brokenAtEnd, type Cut } from "./first-cut.js";
-import { bestOrder, type Order } from "./orders.js";
-import type { TlsContext } from "./simulate.js";
+import { adviceFor } from "../../../platforms/of-cluster.ts";
+import { connectionText } from "../../observe/new-connections.ts";
+import { converge } from "../converge.ts";
+import type { HazardContext } from "../hazards.ts";
+import { refuse, type Plan, type Problem } from "../plan.ts";
+import type { PlanRequest } from "../request.ts";
+import { remedyFor } from "./advice.ts";
+import { brokenAtEnd, type Cut } from "./first-cut.ts";
+import { bestOrder, type Order } from "./orders.ts";
+import type { TlsContext } from "./simulate.ts";
 
 export interface Ordered {
   /** The request with the order that was chosen. */

@@ -1,11 +1,11 @@
 /** Finds the step that would fail midway, since it needs a private key that is not on this machine. */
-import { byHand, quorate } from "../../../base/errors/advice.js";
-import { adviceFor } from "../../../platforms/of-cluster.js";
-import { replacesCertificates, type Step } from "../../steps/kinds.js";
-import { finishCaChange } from "../hazards/former-ca-key.js";
-import { upWithKey } from "../hazards/own-certificate.js";
-import { refuse, type Plan, type Problem } from "../plan.js";
-import type { TlsContext } from "./simulate.js";
+import { byHand, quorate } from "../../../base/errors/advice.ts";
+import { adviceFor } from "../../../platforms/of-cluster.ts";
+import { replacesCertificates, type Step } from "../../steps/kinds.ts";
+import { finishCaChange } from "../hazards/former-ca-key.ts";
+import { upWithKey } from "../hazards/own-certificate.ts";
+import { refuse, type Plan, type Problem } from "../plan.ts";
+import type { TlsContext } from "./simulate.ts";
 
 export function missingKey(context: TlsContext, { stages }: Plan): Problem | undefined {
   const steps = stages.flatMap((stage) => stage.steps);

@@ -1,11 +1,11 @@
 /** Tries the orders in which a plan can change certificates and settings, and takes the first that cuts nothing. */
-import { converge } from "../converge.js";
-import { goals } from "../goals/goals.js";
-import type { Plan, Problem } from "../plan.js";
-import type { PlanRequest } from "../request.js";
-import { firstCut, type Cut } from "./first-cut.js";
-import { missingKey } from "./missing-keys.js";
-import { checkpointsOf, firstCheckpoint, type Checkpoint, type TlsContext } from "./simulate.js";
+import { converge } from "../converge.ts";
+import { goals } from "../goals/goals.ts";
+import type { Plan, Problem } from "../plan.ts";
+import type { PlanRequest } from "../request.ts";
+import { firstCut, type Cut } from "./first-cut.ts";
+import { missingKey } from "./missing-keys.ts";
+import { checkpointsOf, firstCheckpoint, type Checkpoint, type TlsContext } from "./simulate.ts";
 
 export interface Order {
   readonly request: PlanRequest;

@@ -2,14 +2,14 @@
  * Follows a plan stage by stage, and finds the new connections that are possible after each. This state is kept beside
  * the facts, since a run waits until it observes every fact, and a certificate is only known once it is issued.
  */
-import type { InstalledLeaves, UpcomingCertificates } from "../../../adapters/pki/authority.js";
-import type { LeafCertificate } from "../../../base/tls/certificate.js";
-import { clientSide, type Crl, type Side } from "../../../base/tls/side.js";
-import { everyone } from "../../../cluster-file/spec.js";
-import type { Facts } from "../../observe/facts.js";
-import { settingsInUnit, tlsStateOf, withMemberTls, type TlsState } from "../../observe/member-tls.js";
-import { newConnections, type NewConnection } from "../../observe/new-connections.js";
-import { casIn } from "../../observe/trusted-cas.js";
+import type { InstalledLeaves, UpcomingCertificates } from "../../../adapters/pki/authority.ts";
+import type { LeafCertificate } from "../../../base/tls/certificate.ts";
+import { clientSide, type Crl, type Side } from "../../../base/tls/side.ts";
+import { everyone } from "../../../cluster-file/spec.ts";
+import type { Facts } from "../../observe/facts.ts";
+import { settingsInUnit, tlsStateOf, withMemberTls, type TlsState } from "../../observe/member-tls.ts";
+import { newConnections, type NewConnection } from "../../observe/new-connections.ts";
+import { casIn } from "../../observe/trusted-cas.ts";
 import {
   effectOf,
   kindOf,
@@ -17,9 +17,9 @@ import {
   startsProcess,
   type CertificateStep,
   type Step,
-} from "../../steps/kinds.js";
-import type { HazardContext } from "../hazards.js";
-import type { Plan } from "../plan.js";
+} from "../../steps/kinds.ts";
+import type { HazardContext } from "../hazards.ts";
+import type { Plan } from "../plan.ts";
 
 /** What a survey adds to its observation for this simulation. */
 export interface TlsOutlook extends UpcomingCertificates {

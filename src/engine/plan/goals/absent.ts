@@ -1,20 +1,20 @@
-import { quote } from "../../../adapters/host/quote.js";
-import { onSameMachine } from "../../../cluster-file/former-members.js";
-import { everyone, everyPlace, type MemberSpec, type Spec } from "../../../cluster-file/spec.js";
-import { isWithin } from "../../observe/data-layout.js";
-import type { MemberFacts } from "../../observe/facts.js";
-import { otherUsers, supersededDropIns } from "../../observe/leftovers.js";
-import { readMarker } from "../../observe/member-marker.js";
-import { reachableHost } from "../../observe/observation.js";
-import { currentLink, dataFolders, releasePath, trustRoot } from "../../observe/question.js";
-import type { RemoveFiles } from "../../steps/remove-files.js";
-import type { HazardCheck, HazardContext } from "../hazards.js";
-import { unexpectedMemberHazards } from "../hazards/membership.js";
-import { occupiedHazards, unitHazards } from "../hazards/places.js";
-import { reachEveryPlace } from "../hazards/reach.js";
-import type { Rule } from "../request.js";
-import { stopAll } from "../rules/stop.js";
-import type { GoalKind } from "./goal.js";
+import { quote } from "../../../adapters/host/quote.ts";
+import { onSameMachine } from "../../../cluster-file/former-members.ts";
+import { everyone, everyPlace, type MemberSpec, type Spec } from "../../../cluster-file/spec.ts";
+import { isWithin } from "../../observe/data-layout.ts";
+import type { MemberFacts } from "../../observe/facts.ts";
+import { otherUsers, supersededDropIns } from "../../observe/leftovers.ts";
+import { readMarker } from "../../observe/member-marker.ts";
+import { reachableHost } from "../../observe/observation.ts";
+import { currentLink, dataFolders, releasePath, trustRoot } from "../../observe/question.ts";
+import type { RemoveFiles } from "../../steps/remove-files.ts";
+import type { HazardCheck, HazardContext } from "../hazards.ts";
+import { unexpectedMemberHazards } from "../hazards/membership.ts";
+import { occupiedHazards, unitHazards } from "../hazards/places.ts";
+import { reachEveryPlace } from "../hazards/reach.ts";
+import type { Rule } from "../request.ts";
+import { stopAll } from "../rules/stop.ts";
+import type { GoalKind } from "./goal.ts";
 
 const removeEverything: Rule = ({ spec, version }, now) => {
   const members = everyone(spec).flatMap((member): RemoveFiles[] => {

@@ -1,8 +1,8 @@
-import type { Connection } from "../../../cluster-file/connection.js";
-import { rewriteHazards } from "../hazards/rewrites.js";
-import { accessHazards, downMemberHazards, soundHazards } from "../hazards/upkeep.js";
-import { compact } from "../rules/compact.js";
-import type { GoalKind } from "./goal.js";
+import type { Connection } from "../../../cluster-file/connection.ts";
+import { rewriteHazards } from "../hazards/rewrites.ts";
+import { accessHazards, downMemberHazards, soundHazards } from "../hazards/upkeep.ts";
+import { compact } from "../rules/compact.ts";
+import type { GoalKind } from "./goal.ts";
 
 /** The history before a revision is compacted. */
 export const compacted: GoalKind<"compacted", Connection> = {

@@ -1,10 +1,10 @@
-import { formatSize } from "../../../cluster-file/quantities.js";
-import { usualThreshold } from "../../observe/database.js";
-import type { Connection } from "../../../cluster-file/connection.js";
-import { defragmentRoomHazards } from "../hazards/defragment-room.js";
-import { accessHazards, pauseHazards, soundHazards } from "../hazards/upkeep.js";
-import { defragment } from "../rules/defragment.js";
-import type { GoalKind } from "./goal.js";
+import { formatSize } from "../../../cluster-file/quantities.ts";
+import { usualThreshold } from "../../observe/database.ts";
+import type { Connection } from "../../../cluster-file/connection.ts";
+import { defragmentRoomHazards } from "../hazards/defragment-room.ts";
+import { accessHazards, pauseHazards, soundHazards } from "../hazards/upkeep.ts";
+import { defragment } from "../rules/defragment.ts";
+import type { GoalKind } from "./goal.ts";
 
 const { sizeBytes, freePercent } = usualThreshold;
 const defaults = `By default, a file must be over ${formatSize(sizeBytes)} (--size-above) or near its quota, and over ${freePercent} % free (--free-above).`;

@@ -1,16 +1,16 @@
-import { byHand, quorate, repeating } from "../../../base/errors/advice.js";
-import { isCut, roleFor } from "../../../cluster-file/drill.js";
-import { adviceFor } from "../../../platforms/of-cluster.js";
-import { factsAbout } from "../../observe/facts.js";
-import { formatQuorum, isVoter, quorum } from "../../observe/quorum.js";
-import type { HazardCheck } from "../hazards.js";
-import { occupiedHazards, unitHazards } from "../hazards/places.js";
-import { accessHazards } from "../hazards/upkeep.js";
-import { refuse } from "../plan.js";
-import { inflictFault, loseMember, victimOf } from "../rules/drill.js";
-import { isFit, isFull } from "../rules/reliable-members.js";
-import type { GoalKind } from "./goal.js";
-import { asItIs } from "./restarted.js";
+import { byHand, quorate, repeating } from "../../../base/errors/advice.ts";
+import { isCut, roleFor } from "../../../cluster-file/drill.ts";
+import { adviceFor } from "../../../platforms/of-cluster.ts";
+import { factsAbout } from "../../observe/facts.ts";
+import { formatQuorum, isVoter, quorum } from "../../observe/quorum.ts";
+import type { HazardCheck } from "../hazards.ts";
+import { occupiedHazards, unitHazards } from "../hazards/places.ts";
+import { accessHazards } from "../hazards/upkeep.ts";
+import { refuse } from "../plan.ts";
+import { inflictFault, loseMember, victimOf } from "../rules/drill.ts";
+import { isFit, isFull } from "../rules/reliable-members.ts";
+import type { GoalKind } from "./goal.ts";
+import { asItIs } from "./restarted.ts";
 
 /** The drill's fault must be the only one. No option overrides this: a drill can always wait. */
 export const onlyFault: HazardCheck = ({ spec, facts }) => {

@@ -1,12 +1,12 @@
 /** The goal contract: everything that planning, applying and printing need to know about a goal. */
-import type { Connection } from "../../../cluster-file/connection.js";
-import type { Facts } from "../../observe/facts.js";
-import type { Observation } from "../../observe/observation.js";
-import type { Spec } from "../../../cluster-file/spec.js";
-import type { HazardCheck } from "../hazards.js";
-import type { Plan, Problem } from "../plan.js";
-import type { Rule, PlanRequest } from "../request.js";
-import type { UpdateScope } from "../clients/next-update.js";
+import type { Connection } from "../../../cluster-file/connection.ts";
+import type { Facts } from "../../observe/facts.ts";
+import type { Observation } from "../../observe/observation.ts";
+import type { Spec } from "../../../cluster-file/spec.ts";
+import type { HazardCheck } from "../hazards.ts";
+import type { Plan, Problem } from "../plan.ts";
+import type { Rule, PlanRequest } from "../request.ts";
+import type { UpdateScope } from "../clients/next-update.ts";
 
 export interface GoalKind<N extends string = string, C extends Connection = Spec> {
   readonly goal: N;

@@ -1,12 +1,12 @@
 /** What a plan may aim at: the table of the goals in `every-goal.ts`, by name. */
-import { byHand, quorate } from "../../../base/errors/advice.js";
-import type { Spec } from "../../../cluster-file/spec.js";
-import { adviceFor, platformOfCluster } from "../../../platforms/of-cluster.js";
-import type { Plans } from "../../../platforms/platform.js";
-import { forContainers, forStaticPods, forUnits } from "../in-place/variants.js";
-import { refuse } from "../plan.js";
-import * as everyGoal from "./every-goal.js";
-import type { GoalKind } from "./goal.js";
+import { byHand, quorate } from "../../../base/errors/advice.ts";
+import type { Spec } from "../../../cluster-file/spec.ts";
+import { adviceFor, platformOfCluster } from "../../../platforms/of-cluster.ts";
+import type { Plans } from "../../../platforms/platform.ts";
+import { forContainers, forStaticPods, forUnits } from "../in-place/variants.ts";
+import { refuse } from "../plan.ts";
+import * as everyGoal from "./every-goal.ts";
+import type { GoalKind } from "./goal.ts";
 
 type NameOf<K> = K extends { readonly goal: infer N } ? N : never;
 

@@ -1,11 +1,11 @@
-import type { Connection } from "../../../cluster-file/connection.js";
-import { adviceFor } from "../../../platforms/of-cluster.js";
-import type { HazardCheck } from "../hazards.js";
-import { accessHazards, downMemberHazards, soundHazards } from "../hazards/upkeep.js";
-import { refuse, type Problem } from "../plan.js";
-import type { Rule } from "../request.js";
-import { fitMembers, isFull } from "../rules/reliable-members.js";
-import type { GoalKind } from "./goal.js";
+import type { Connection } from "../../../cluster-file/connection.ts";
+import { adviceFor } from "../../../platforms/of-cluster.ts";
+import type { HazardCheck } from "../hazards.ts";
+import { accessHazards, downMemberHazards, soundHazards } from "../hazards/upkeep.ts";
+import { refuse, type Problem } from "../plan.ts";
+import type { Rule } from "../request.ts";
+import { fitMembers, isFull } from "../rules/reliable-members.ts";
+import type { GoalKind } from "./goal.ts";
 
 const write: Rule<Connection> = ({ spec, upkeep }, now) => {
   const [member] = fitMembers(spec, now);

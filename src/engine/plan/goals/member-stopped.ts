@@ -1,18 +1,18 @@
-import { again, byHand, quorate } from "../../../base/errors/advice.js";
-import { adviceFor } from "../../../platforms/of-cluster.js";
-import { memberNamed } from "../../../cluster-file/spec.js";
-import { factsAbout, type MemberFacts } from "../../observe/facts.js";
-import { quorum } from "../../observe/quorum.js";
-import { refusalToSpare } from "../../steps/spare-guard.js";
-import type { HazardCheck } from "../hazards.js";
-import { occupiedHazards, unitHazards } from "../hazards/places.js";
-import { accessHazards } from "../hazards/upkeep.js";
-import { refuse } from "../plan.js";
-import type { Rule } from "../request.js";
-import { transferFirst } from "../rules/reliable-members.js";
-import { noteStopFirst } from "../rules/stop-records.js";
-import type { GoalKind } from "./goal.js";
-import { diskTrouble, disksOfMembers } from "../../observe/disk-room.js";
+import { again, byHand, quorate } from "../../../base/errors/advice.ts";
+import { adviceFor } from "../../../platforms/of-cluster.ts";
+import { memberNamed } from "../../../cluster-file/spec.ts";
+import { factsAbout, type MemberFacts } from "../../observe/facts.ts";
+import { quorum } from "../../observe/quorum.ts";
+import { refusalToSpare } from "../../steps/spare-guard.ts";
+import type { HazardCheck } from "../hazards.ts";
+import { occupiedHazards, unitHazards } from "../hazards/places.ts";
+import { accessHazards } from "../hazards/upkeep.ts";
+import { refuse } from "../plan.ts";
+import type { Rule } from "../request.ts";
+import { transferFirst } from "../rules/reliable-members.ts";
+import { noteStopFirst } from "../rules/stop-records.ts";
+import type { GoalKind } from "./goal.ts";
+import { diskTrouble, disksOfMembers } from "../../observe/disk-room.ts";
 
 /** A failed member is stopped too, since its supervisor may be about to start it again. */
 const needsStop = ({ reachable, isLeftAlone, process }: MemberFacts): boolean =>

@@ -1,18 +1,18 @@
-import { byHand, quorate } from "../../../base/errors/advice.js";
-import { hasClusterFile } from "../../../cluster-file/connection.js";
-import { adviceFor } from "../../../platforms/of-cluster.js";
-import { closedHazards, ownerHazards, placeHazards, unitHazards } from "../hazards/places.js";
-import { accessHazards, rebuildHazards } from "../hazards/upkeep.js";
-import { writeLimitHazards } from "../hazards/write-limits.js";
-import { sharedFileHazards } from "../hazards/shared-files.js";
-import { disarmCorrupt } from "../rules/disarm.js";
-import { join } from "../rules/add-members.js";
-import { mark } from "../rules/mark.js";
-import { prepare } from "../rules/prepare.js";
-import { removeCorruptMember, ofRebuilt, setAside } from "../rules/rebuild.js";
-import { startRest } from "../rules/start.js";
-import { noUpkeep } from "../upkeep.js";
-import type { GoalKind } from "./goal.js";
+import { byHand, quorate } from "../../../base/errors/advice.ts";
+import { hasClusterFile } from "../../../cluster-file/connection.ts";
+import { adviceFor } from "../../../platforms/of-cluster.ts";
+import { closedHazards, ownerHazards, placeHazards, unitHazards } from "../hazards/places.ts";
+import { accessHazards, rebuildHazards } from "../hazards/upkeep.ts";
+import { writeLimitHazards } from "../hazards/write-limits.ts";
+import { sharedFileHazards } from "../hazards/shared-files.ts";
+import { disarmCorrupt } from "../rules/disarm.ts";
+import { join } from "../rules/add-members.ts";
+import { mark } from "../rules/mark.ts";
+import { prepare } from "../rules/prepare.ts";
+import { removeCorruptMember, ofRebuilt, setAside } from "../rules/rebuild.ts";
+import { startRest } from "../rules/start.ts";
+import { noUpkeep } from "../upkeep.ts";
+import type { GoalKind } from "./goal.ts";
 
 /** The data of one member is replaced by a copy of the others' data. */
 export const rebuilt: GoalKind<"rebuilt"> = {

@@ -1,9 +1,9 @@
-import { diagnosisHazards } from "../hazards/recovery.js";
-import { sharedFileHazards } from "../hazards/shared-files.js";
-import { forAllMembers, leadingTo } from "../recovery.js";
-import { forUncheckedStart } from "../restoration.js";
-import { join } from "../rules/add-members.js";
-import { mark } from "../rules/mark.js";
+import { diagnosisHazards } from "../hazards/recovery.ts";
+import { sharedFileHazards } from "../hazards/shared-files.ts";
+import { forAllMembers, leadingTo } from "../recovery.ts";
+import { forUncheckedStart } from "../restoration.ts";
+import { join } from "../rules/add-members.ts";
+import { mark } from "../rules/mark.ts";
 import {
   checkAlone,
   exchangeSurvivor,
@@ -13,7 +13,7 @@ import {
   stageSurvivor,
   startAlone,
   stopAll,
-} from "../rules/recover-alone.js";
+} from "../rules/recover-alone.ts";
 import {
   compareJoined,
   enableAgain,
@@ -23,12 +23,12 @@ import {
   stopOnMisplacedData,
   unfence,
   withdraw,
-} from "../rules/recover-others.js";
-import { retire } from "../rules/remove-members.js";
-import { listNext } from "../rules/revoke.js";
-import { startRest } from "../rules/start.js";
-import type { GoalKind } from "./goal.js";
-import { forgetEndedStops } from "../rules/stop-records.js";
+} from "../rules/recover-others.ts";
+import { retire } from "../rules/remove-members.ts";
+import { listNext } from "../rules/revoke.ts";
+import { startRest } from "../rules/start.ts";
+import type { GoalKind } from "./goal.ts";
+import { forgetEndedStops } from "../rules/stop-records.ts";
 
 const rejoin = [startRest, join, mark].map(forAllMembers);
 

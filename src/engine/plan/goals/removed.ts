@@ -1,10 +1,10 @@
-import type { Connection } from "../../../cluster-file/connection.js";
-import type { Facts } from "../../observe/facts.js";
-import type { GoneMember } from "../gone-members.js";
-import { goneHazards } from "../hazards/gone.js";
-import type { PlanRequest, Rule } from "../request.js";
-import { isFit, leaderLast } from "../rules/reliable-members.js";
-import type { GoalKind } from "./goal.js";
+import type { Connection } from "../../../cluster-file/connection.ts";
+import type { Facts } from "../../observe/facts.ts";
+import type { GoneMember } from "../gone-members.ts";
+import { goneHazards } from "../hazards/gone.ts";
+import type { PlanRequest, Rule } from "../request.ts";
+import { isFit, leaderLast } from "../rules/reliable-members.ts";
+import type { GoalKind } from "./goal.ts";
 
 export const removalLabel = "before-removal";
 

@@ -1,19 +1,19 @@
-import { byHand, quorate } from "../../../base/errors/advice.js";
-import { adviceFor } from "../../../platforms/of-cluster.js";
-import type { HazardCheck } from "../hazards.js";
-import type { Problem } from "../plan.js";
-import { dueClockHazards } from "../hazards/clocks.js";
-import { dueHazards } from "../hazards/own-certificate.js";
-import { ownerHazards, unitHazards } from "../hazards/places.js";
-import { reachHazards } from "../hazards/reach.js";
-import { foreignListLeft, tlsOffHazards, trustHazards } from "../hazards/trust.js";
-import { isPrepared, listWherePrepared } from "../rules/revoke.js";
-import type { GoalKind } from "./goal.js";
-import type { Rule } from "../request.js";
-import { getsNewKeys, trustSteps } from "../rules/trust.js";
-import { inTurn } from "../rules/replace-certificates.js";
-import { updateClients } from "../clients/client-stages.js";
-import { forClients } from "../clients/with-clients.js";
+import { byHand, quorate } from "../../../base/errors/advice.ts";
+import { adviceFor } from "../../../platforms/of-cluster.ts";
+import type { HazardCheck } from "../hazards.ts";
+import type { Problem } from "../plan.ts";
+import { dueClockHazards } from "../hazards/clocks.ts";
+import { dueHazards } from "../hazards/own-certificate.ts";
+import { ownerHazards, unitHazards } from "../hazards/places.ts";
+import { reachHazards } from "../hazards/reach.ts";
+import { foreignListLeft, tlsOffHazards, trustHazards } from "../hazards/trust.ts";
+import { isPrepared, listWherePrepared } from "../rules/revoke.ts";
+import type { GoalKind } from "./goal.ts";
+import type { Rule } from "../request.ts";
+import { getsNewKeys, trustSteps } from "../rules/trust.ts";
+import { inTurn } from "../rules/replace-certificates.ts";
+import { updateClients } from "../clients/client-stages.ts";
+import { forClients } from "../clients/with-clients.ts";
 
 /** Renews certificates that are due, and nothing else: `quorate certs renew`. */
 const renew: Rule = (request, now) => {

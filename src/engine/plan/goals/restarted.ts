@@ -1,22 +1,22 @@
-import { byHand, quorate } from "../../../base/errors/advice.js";
-import { adviceFor } from "../../../platforms/of-cluster.js";
-import { configIn } from "../../observe/unit-command.js";
-import { restartMember, type RestartMember } from "../../steps/restart-member.js";
-import { everyone, type MemberSpec } from "../../../cluster-file/spec.js";
-import { drifted, pendingChanges } from "../../observe/drift.js";
-import { factsAbout, type Facts } from "../../observe/facts.js";
-import { reachableHost } from "../../observe/observation.js";
-import { accessHazards } from "../hazards/upkeep.js";
-import type { HazardCheck } from "../hazards.js";
-import { misplacedHazards } from "../hazards/misplaced.js";
-import { elsewhere, occupiedHazards, unitHazards } from "../hazards/places.js";
-import type { Problem } from "../plan.js";
-import type { PlanRequest, Rule } from "../request.js";
-import { transferFirst, leaderLast } from "../rules/reliable-members.js";
-import { isBehind, restartOf } from "../rules/roll.js";
-import { inPhase } from "../trust-phase.js";
-import type { GoalKind } from "./goal.js";
-import { foldersOf } from "../../observe/member-start.js";
+import { byHand, quorate } from "../../../base/errors/advice.ts";
+import { adviceFor } from "../../../platforms/of-cluster.ts";
+import { configIn } from "../../observe/unit-command.ts";
+import { restartMember, type RestartMember } from "../../steps/restart-member.ts";
+import { everyone, type MemberSpec } from "../../../cluster-file/spec.ts";
+import { drifted, pendingChanges } from "../../observe/drift.ts";
+import { factsAbout, type Facts } from "../../observe/facts.ts";
+import { reachableHost } from "../../observe/observation.ts";
+import { accessHazards } from "../hazards/upkeep.ts";
+import type { HazardCheck } from "../hazards.ts";
+import { misplacedHazards } from "../hazards/misplaced.ts";
+import { elsewhere, occupiedHazards, unitHazards } from "../hazards/places.ts";
+import type { Problem } from "../plan.ts";
+import type { PlanRequest, Rule } from "../request.ts";
+import { transferFirst, leaderLast } from "../rules/reliable-members.ts";
+import { isBehind, restartOf } from "../rules/roll.ts";
+import { inPhase } from "../trust-phase.ts";
+import type { GoalKind } from "./goal.ts";
+import { foldersOf } from "../../observe/member-start.ts";
 
 /** The members that are to be restarted, and have not been in this run. */
 const openIn = ({ spec, only }: PlanRequest, { found }: Facts): readonly MemberSpec[] =>

@@ -1,14 +1,14 @@
-import { factsAbout } from "../../observe/facts.js";
-import { servingIn } from "../../observe/observation.js";
-import { latestRestore } from "../../observe/restore-record.js";
-import type { HazardCheck } from "../hazards.js";
-import { reachHazards } from "../hazards/reach.js";
-import { refuse, type Problem } from "../plan.js";
-import { restorationOf } from "../restoration.js";
-import { noteUndoing, returnEverywhere, stopRestored } from "../rules/restore-undo.js";
-import type { GoalKind } from "./goal.js";
-import { resumeApiServers } from "../clients/client-stages.js";
-import { optionally, pauseForUndo } from "../clients/with-clients.js";
+import { factsAbout } from "../../observe/facts.ts";
+import { servingIn } from "../../observe/observation.ts";
+import { latestRestore } from "../../observe/restore-record.ts";
+import type { HazardCheck } from "../hazards.ts";
+import { reachHazards } from "../hazards/reach.ts";
+import { refuse, type Problem } from "../plan.ts";
+import { restorationOf } from "../restoration.ts";
+import { noteUndoing, returnEverywhere, stopRestored } from "../rules/restore-undo.ts";
+import type { GoalKind } from "./goal.ts";
+import { resumeApiServers } from "../clients/client-stages.ts";
+import { optionally, pauseForUndo } from "../clients/with-clients.ts";
 
 /** A restored member that quorate cannot stop would serve clients beside the old cluster. */
 const everyHost: HazardCheck = (context) =>

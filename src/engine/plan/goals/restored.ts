@@ -1,13 +1,13 @@
-import { settingsHazards } from "../etcd-settings.js";
-import { uncomparedPasswordHazards } from "../hazards/auth.js";
-import { machineHazards } from "../hazards/machine.js";
-import { networkHazards } from "../hazards/network.js";
-import { closedHazards, keyOwnerHazards, unitHazards } from "../hazards/places.js";
-import { oldClusterHazards, otherDataHazards } from "../hazards/restore-old.js";
-import { continuationHazards, everyHostHazards, missingWritesHazards } from "../hazards/restore.js";
-import { sharedFileHazards } from "../hazards/shared-files.js";
-import { unroutedHazards } from "../hazards/unseen.js";
-import { restorationOf, unlessChecked } from "../restoration.js";
+import { settingsHazards } from "../etcd-settings.ts";
+import { uncomparedPasswordHazards } from "../hazards/auth.ts";
+import { machineHazards } from "../hazards/machine.ts";
+import { networkHazards } from "../hazards/network.ts";
+import { closedHazards, keyOwnerHazards, unitHazards } from "../hazards/places.ts";
+import { oldClusterHazards, otherDataHazards } from "../hazards/restore-old.ts";
+import { continuationHazards, everyHostHazards, missingWritesHazards } from "../hazards/restore.ts";
+import { sharedFileHazards } from "../hazards/shared-files.ts";
+import { unroutedHazards } from "../hazards/unseen.ts";
+import { restorationOf, unlessChecked } from "../restoration.ts";
 import {
   beginRestore,
   correctCertificates,
@@ -16,16 +16,16 @@ import {
   installCertificates,
   retireOld,
   stopOld,
-} from "../rules/restore-exchange.js";
-import { checkFenced, checkOpen, endRestore, noteChecked, openToClients, startFenced } from "../rules/restore-open.js";
-import { installTools, stageEverywhere } from "../rules/restore-stage.js";
-import { tryHosts } from "../rules/restore-trial.js";
-import { listNext } from "../rules/revoke.js";
-import type { GoalKind } from "./goal.js";
-import { isPaused } from "../../observe/clients/client-facts.js";
-import { resumeApiServers, updateClients, updateConfigMap } from "../clients/client-stages.js";
-import { optionally, pauseForRestore } from "../clients/with-clients.js";
-import { forgetEndedStops } from "../rules/stop-records.js";
+} from "../rules/restore-exchange.ts";
+import { checkFenced, checkOpen, endRestore, noteChecked, openToClients, startFenced } from "../rules/restore-open.ts";
+import { installTools, stageEverywhere } from "../rules/restore-stage.ts";
+import { tryHosts } from "../rules/restore-trial.ts";
+import { listNext } from "../rules/revoke.ts";
+import type { GoalKind } from "./goal.ts";
+import { isPaused } from "../../observe/clients/client-facts.ts";
+import { resumeApiServers, updateClients, updateConfigMap } from "../clients/client-stages.ts";
+import { optionally, pauseForRestore } from "../clients/with-clients.ts";
+import { forgetEndedStops } from "../rules/stop-records.ts";
 
 const untilChecked = [
   pauseForRestore,

@@ -1,8 +1,8 @@
-import { unexpectedMemberHazards } from "../hazards/membership.js";
-import { occupiedHazards, unitHazards } from "../hazards/places.js";
-import { reachEveryone } from "../hazards/reach.js";
-import { stopAll } from "../rules/stop.js";
-import type { GoalKind } from "./goal.js";
+import { unexpectedMemberHazards } from "../hazards/membership.ts";
+import { occupiedHazards, unitHazards } from "../hazards/places.ts";
+import { reachEveryone } from "../hazards/reach.ts";
+import { stopAll } from "../rules/stop.ts";
+import type { GoalKind } from "./goal.ts";
 
 /** No process runs; data is kept. */
 export const stopped: GoalKind<"stopped"> = {

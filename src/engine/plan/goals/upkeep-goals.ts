@@ -1,11 +1,11 @@
 /** The goals whose rules, hazards and steps need no hosts. */
-import type { Connection } from "../../../cluster-file/connection.js";
-import { compacted } from "./compacted.js";
-import { defragmented } from "./defragmented.js";
-import type { GoalKind } from "./goal.js";
-import { keysWritten } from "./keys-written.js";
-import { removed } from "./removed.js";
-import { writable } from "./writable.js";
+import type { Connection } from "../../../cluster-file/connection.ts";
+import { compacted } from "./compacted.ts";
+import { defragmented } from "./defragmented.ts";
+import type { GoalKind } from "./goal.ts";
+import { keysWritten } from "./keys-written.ts";
+import { removed } from "./removed.ts";
+import { writable } from "./writable.ts";
 
 export type UpkeepGoal = (
   | typeof compacted

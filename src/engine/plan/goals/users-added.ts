@@ -1,6 +1,6 @@
-import { authHazards, deniedHazards } from "../hazards/auth.js";
-import { putUsers } from "../rules/auth.js";
-import type { GoalKind } from "./goal.js";
+import { authHazards, deniedHazards } from "../hazards/auth.ts";
+import { putUsers } from "../rules/auth.ts";
+import type { GoalKind } from "./goal.ts";
 
 /** etcd has the users and roles of the spec, which names only those of one new client. Other edits of the file wait. */
 export const usersAdded: GoalKind<"users-added"> = {

@@ -1,11 +1,11 @@
-import type { Connection } from "../../../cluster-file/connection.js";
-import { defragmentRoomHazards } from "../hazards/defragment-room.js";
-import { rewriteHazards } from "../hazards/rewrites.js";
-import { accessHazards, pauseHazards, soundHazards } from "../hazards/upkeep.js";
-import { compactWhenFull } from "../rules/compact.js";
-import { defragmentAll } from "../rules/defragment.js";
-import { disarmSpace } from "../rules/disarm.js";
-import type { GoalKind } from "./goal.js";
+import type { Connection } from "../../../cluster-file/connection.ts";
+import { defragmentRoomHazards } from "../hazards/defragment-room.ts";
+import { rewriteHazards } from "../hazards/rewrites.ts";
+import { accessHazards, pauseHazards, soundHazards } from "../hazards/upkeep.ts";
+import { compactWhenFull } from "../rules/compact.ts";
+import { defragmentAll } from "../rules/defragment.ts";
+import { disarmSpace } from "../rules/disarm.ts";
+import type { GoalKind } from "./goal.ts";
 
 /** No database file has reached its quota, and no NOSPACE alarm is raised. */
 export const writable: GoalKind<"writable", Connection> = {

@@ -1,10 +1,10 @@
-import { byHand, quorate } from "../../../base/errors/advice.js";
-import type { Spec } from "../../../cluster-file/spec.js";
-import { adviceFor } from "../../../platforms/of-cluster.js";
-import type { Facts } from "../../observe/facts.js";
-import type { Observation } from "../../observe/observation.js";
-import type { HazardCheck } from "../hazards.js";
-import type { Problem } from "../plan.js";
+import { byHand, quorate } from "../../../base/errors/advice.ts";
+import type { Spec } from "../../../cluster-file/spec.ts";
+import { adviceFor } from "../../../platforms/of-cluster.ts";
+import type { Facts } from "../../observe/facts.ts";
+import type { Observation } from "../../observe/observation.ts";
+import type { HazardCheck } from "../hazards.ts";
+import type { Problem } from "../plan.ts";
 
 /** Users and roles that cannot be read are reported, and left as they are. */
 export const authHazards: HazardCheck = ({ spec, facts, observation }) => [

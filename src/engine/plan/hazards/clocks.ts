@@ -1,11 +1,11 @@
 /** A plan that signs something needs a clock that agrees with those of the hosts. */
-import { clockFault, commonClockFault, commonSkew, unsignedText } from "../../../base/tls/clock-skew.js";
-import { skewsIn } from "../../observe/host-skews.js";
-import { servingIn } from "../../observe/observation.js";
-import type { Step } from "../../steps/kinds.js";
-import { signerFor } from "../connections/missing-keys.js";
-import type { HazardCheck, HazardContext } from "../hazards.js";
-import { refuse, type Plan, type Problem } from "../plan.js";
+import { clockFault, commonClockFault, commonSkew, unsignedText } from "../../../base/tls/clock-skew.ts";
+import { skewsIn } from "../../observe/host-skews.ts";
+import { servingIn } from "../../observe/observation.ts";
+import type { Step } from "../../steps/kinds.ts";
+import { signerFor } from "../connections/missing-keys.ts";
+import type { HazardCheck, HazardContext } from "../hazards.ts";
+import { refuse, type Plan, type Problem } from "../plan.ts";
 
 /** No single host can hold up a CRL, since etcd reads none of its dates. */
 export function signingClockHazards(context: HazardContext, { stages }: Plan): Problem[] {

@@ -1,11 +1,11 @@
 /** Ports of an adopted member that a cluster file cannot describe, and that quorate's unit therefore closes. */
-import type { MemberSpec } from "../../../cluster-file/spec.js";
-import { flagsOfEtcd } from "../../observe/drift.js";
-import type { Flags } from "../../observe/flags.js";
-import { reachableHost } from "../../observe/observation.js";
-import { kindOf } from "../../steps/kinds.js";
-import type { HazardContext } from "../hazards.js";
-import type { Plan, Problem } from "../plan.js";
+import type { MemberSpec } from "../../../cluster-file/spec.ts";
+import { flagsOfEtcd } from "../../observe/drift.ts";
+import type { Flags } from "../../observe/flags.ts";
+import { reachableHost } from "../../observe/observation.ts";
+import { kindOf } from "../../steps/kinds.ts";
+import type { HazardContext } from "../hazards.ts";
+import type { Plan, Problem } from "../plan.ts";
 
 /** A warning for each member whose unit the plan replaces, whatever its goal. */
 export const closedPortHazards = ({ spec, observation }: HazardContext, plan: Plan): Problem[] =>

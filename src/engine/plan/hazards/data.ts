@@ -1,24 +1,24 @@
-import type { DataFact, ServiceFact } from "../../../adapters/host/host.js";
-import { again, byHand, joined, quorate, repeating, withBlank, withFile } from "../../../base/errors/advice.js";
-import { generally } from "../../../base/errors/instructions.js";
-import type { Remedy } from "../../../base/errors/remedy.js";
-import { hasClusterFile } from "../../../cluster-file/connection.js";
-import { adviceFor } from "../../../platforms/of-cluster.js";
-import { denied } from "../../diagnosis/etcd-failure.js";
-import { factsAbout, type Facts, type MemberFacts } from "../../observe/facts.js";
-import { readMarker } from "../../observe/member-marker.js";
-import { answeringQuorum, quorumOf } from "../../observe/quorum.js";
-import { reachableHost } from "../../observe/observation.js";
-import type { MemberSpec } from "../../../cluster-file/spec.js";
-import type { HazardCheck, HazardContext } from "../hazards.js";
-import { type Problem, refuse } from "../plan.js";
-import { givesUpCopy, relocationOf } from "../rules/move-data.js";
-import { isGivenUp } from "../rules/remove-members.js";
-import { misplacedData } from "./misplaced.js";
-import { writeMarker } from "./ownership.js";
-import { elsewhere } from "./places.js";
-import { supervisorOf } from "../../../adapters/host/places/supervisors.js";
-import { adviceOf } from "../../../base/errors/advised.js";
+import type { DataFact, ServiceFact } from "../../../adapters/host/host.ts";
+import { again, byHand, joined, quorate, repeating, withBlank, withFile } from "../../../base/errors/advice.ts";
+import { generally } from "../../../base/errors/instructions.ts";
+import type { Remedy } from "../../../base/errors/remedy.ts";
+import { hasClusterFile } from "../../../cluster-file/connection.ts";
+import { adviceFor } from "../../../platforms/of-cluster.ts";
+import { denied } from "../../diagnosis/etcd-failure.ts";
+import { factsAbout, type Facts, type MemberFacts } from "../../observe/facts.ts";
+import { readMarker } from "../../observe/member-marker.ts";
+import { answeringQuorum, quorumOf } from "../../observe/quorum.ts";
+import { reachableHost } from "../../observe/observation.ts";
+import type { MemberSpec } from "../../../cluster-file/spec.ts";
+import type { HazardCheck, HazardContext } from "../hazards.ts";
+import { type Problem, refuse } from "../plan.ts";
+import { givesUpCopy, relocationOf } from "../rules/move-data.ts";
+import { isGivenUp } from "../rules/remove-members.ts";
+import { misplacedData } from "./misplaced.ts";
+import { writeMarker } from "./ownership.ts";
+import { elsewhere } from "./places.ts";
+import { supervisorOf } from "../../../adapters/host/places/supervisors.ts";
+import { adviceOf } from "../../../base/errors/advised.ts";
 
 /** A member is never started on data that is not its own, and never without data that it had before. */
 export const dataHazards: HazardCheck = (context) =>

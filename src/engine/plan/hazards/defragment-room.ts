@@ -1,14 +1,14 @@
 /** A defragmentation writes a second copy of the data in use. With endpoints alone, the free space is not known. */
-import { size } from "../../../base/files/size-text.js";
-import { hazardNamed } from "../../../base/versions/hazards.js";
-import { within } from "../../../base/versions/versions.js";
-import { specBehind, type Connection } from "../../../cluster-file/connection.js";
-import { disksOfMembers, freeText } from "../../observe/disk-room.js";
-import { servingIn } from "../../observe/observation.js";
-import type { HazardCheck } from "../hazards.js";
-import { refuse, type Problem } from "../plan.js";
-import { isOpen, isWorthIt } from "../rules/defragment.js";
-import { isFull } from "../rules/reliable-members.js";
+import { size } from "../../../base/files/size-text.ts";
+import { hazardNamed } from "../../../base/versions/hazards.ts";
+import { within } from "../../../base/versions/versions.ts";
+import { specBehind, type Connection } from "../../../cluster-file/connection.ts";
+import { disksOfMembers, freeText } from "../../observe/disk-room.ts";
+import { servingIn } from "../../observe/observation.ts";
+import type { HazardCheck } from "../hazards.ts";
+import { refuse, type Problem } from "../plan.ts";
+import { isOpen, isWorthIt } from "../rules/defragment.ts";
+import { isFull } from "../rules/reliable-members.ts";
 
 export const defragmentRoomHazards: HazardCheck<Connection> = ({ spec, request, goal, facts, observation }) => {
   const disks = request.upkeep?.disks ?? disksOfMembers(spec, observation);

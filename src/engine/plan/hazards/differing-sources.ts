@@ -1,9 +1,9 @@
 /** No member is added while it could copy a wrong value. */
-import { byHand, quorate } from "../../../base/errors/advice.js";
-import { adviceFor } from "../../../platforms/of-cluster.js";
-import type { HashComparison } from "../../observe/hashes.js";
-import type { HazardContext } from "../hazards.js";
-import type { Problem } from "../plan.js";
+import { byHand, quorate } from "../../../base/errors/advice.ts";
+import { adviceFor } from "../../../platforms/of-cluster.ts";
+import type { HashComparison } from "../../observe/hashes.ts";
+import type { HazardContext } from "../hazards.ts";
+import type { Problem } from "../plan.ts";
 
 /** @param sources the comparison of the voters that a new member may copy; undefined when none is added */
 export function differingSourceHazards(

@@ -1,8 +1,8 @@
 /** The ways out of a disk that is full or read-only, for a plan that is refused and for a step that has failed. */
-import { byHand, joined, quorate, withBlank, withFile } from "../../../base/errors/advice.js";
-import type { Remedy } from "../../../base/errors/remedy.js";
-import type { MemberSpec, Spec } from "../../../cluster-file/spec.js";
-import { platformKeeps } from "../../../platforms/of-cluster.js";
+import { byHand, joined, quorate, withBlank, withFile } from "../../../base/errors/advice.ts";
+import type { Remedy } from "../../../base/errors/remedy.ts";
+import type { MemberSpec, Spec } from "../../../cluster-file/spec.ts";
+import { platformKeeps } from "../../../platforms/of-cluster.ts";
 
 /** @param disk such as "the disk at /var" */
 export const remount = (member: string, disk: string): Remedy =>

@@ -1,20 +1,20 @@
 /** Disks that are read-only, or that have too little room for what the steps of a member write there. */
 import { dirname } from "node:path";
-import type { DiskFact } from "../../../adapters/host/host.js";
-import { again } from "../../../base/errors/advice.js";
-import type { Remedy } from "../../../base/errors/remedy.js";
-import type { MemberSpec, Spec } from "../../../cluster-file/spec.js";
-import { adviceFor, platformKeeps } from "../../../platforms/of-cluster.js";
-import { databaseBytesOf, dataRoom, roomToRestore, roomToServe } from "../../observe/database.js";
-import { servingIn } from "../../observe/observation.js";
-import { dataFolders, trustRoot } from "../../observe/question.js";
-import { filesRoom, freeForQuorate, stateDiskOf } from "../../observe/writable-disks.js";
-import type { Directory, RoomFor } from "../../steps/needs.js";
-import type { HazardContext } from "../hazards.js";
-import type { Problem } from "../plan.js";
-import type { MemberNeeds } from "./needs.js";
-import { isReadOnlyForMember } from "../../observe/disk-room.js";
-import { orAnotherHost, orAnotherSurvivor, remount } from "./disk-advice.js";
+import type { DiskFact } from "../../../adapters/host/host.ts";
+import { again } from "../../../base/errors/advice.ts";
+import type { Remedy } from "../../../base/errors/remedy.ts";
+import type { MemberSpec, Spec } from "../../../cluster-file/spec.ts";
+import { adviceFor, platformKeeps } from "../../../platforms/of-cluster.ts";
+import { databaseBytesOf, dataRoom, roomToRestore, roomToServe } from "../../observe/database.ts";
+import { servingIn } from "../../observe/observation.ts";
+import { dataFolders, trustRoot } from "../../observe/question.ts";
+import { filesRoom, freeForQuorate, stateDiskOf } from "../../observe/writable-disks.ts";
+import type { Directory, RoomFor } from "../../steps/needs.ts";
+import type { HazardContext } from "../hazards.ts";
+import type { Problem } from "../plan.ts";
+import type { MemberNeeds } from "./needs.ts";
+import { isReadOnlyForMember } from "../../observe/disk-room.ts";
+import { orAnotherHost, orAnotherSurvivor, remount } from "./disk-advice.ts";
 
 /** Bytes: room for two releases. */
 const binariesRoom = 300 * 2 ** 20;

@@ -1,19 +1,19 @@
 /** What the drop-ins of quorate's units mean for a plan. Only the operator changes them. */
-import { repeating } from "../../../base/errors/advice.js";
-import { isFenced } from "../../../cluster-file/fence.js";
-import type { MemberSpec } from "../../../cluster-file/spec.js";
-import { adviceFor } from "../../../platforms/of-cluster.js";
-import type { Reachable } from "../../../adapters/host/host.js";
-import { reachableHost } from "../../observe/observation.js";
-import { differencesText, pathsOf, removalText } from "../../observe/override-reports.js";
-import { changedSettings, overridesOf, type Override } from "../../observe/overrides.js";
-import { effectOf, type Step } from "../../steps/kinds.js";
-import { goals } from "../goals/goals.js";
-import type { HazardContext } from "../hazards.js";
-import { presentUnit, unitsWrittenBy } from "../member-units.js";
-import { dropInProblem, wantedUnit } from "../overridden.js";
-import { refuse, refused, type Plan, type Problem } from "../plan.js";
-import { startsMember } from "./stop-effects.js";
+import { repeating } from "../../../base/errors/advice.ts";
+import { isFenced } from "../../../cluster-file/fence.ts";
+import type { MemberSpec } from "../../../cluster-file/spec.ts";
+import { adviceFor } from "../../../platforms/of-cluster.ts";
+import type { Reachable } from "../../../adapters/host/host.ts";
+import { reachableHost } from "../../observe/observation.ts";
+import { differencesText, pathsOf, removalText } from "../../observe/override-reports.ts";
+import { changedSettings, overridesOf, type Override } from "../../observe/overrides.ts";
+import { effectOf, type Step } from "../../steps/kinds.ts";
+import { goals } from "../goals/goals.ts";
+import type { HazardContext } from "../hazards.ts";
+import { presentUnit, unitsWrittenBy } from "../member-units.ts";
+import { dropInProblem, wantedUnit } from "../overridden.ts";
+import { refuse, refused, type Plan, type Problem } from "../plan.ts";
+import { startsMember } from "./stop-effects.ts";
 
 /** One member with drop-ins, and its steps. */
 interface Subject {

@@ -1,13 +1,13 @@
 /** A member that stops reading quorate's CRL accepts every revoked certificate again. */
-import type { RevokedCertificate } from "../../../adapters/pki/authority.js";
-import { byHand, joined, quorate } from "../../../base/errors/advice.js";
-import type { MemberSpec } from "../../../cluster-file/spec.js";
-import { adviceFor } from "../../../platforms/of-cluster.js";
-import { settingOf } from "../../observe/member-start.js";
-import { reachableHost } from "../../observe/observation.js";
-import { trustPaths } from "../../observe/question.js";
-import type { HazardContext } from "../hazards.js";
-import type { Problem } from "../plan.js";
+import type { RevokedCertificate } from "../../../adapters/pki/authority.ts";
+import { byHand, joined, quorate } from "../../../base/errors/advice.ts";
+import type { MemberSpec } from "../../../cluster-file/spec.ts";
+import { adviceFor } from "../../../platforms/of-cluster.ts";
+import { settingOf } from "../../observe/member-start.ts";
+import { reachableHost } from "../../observe/observation.ts";
+import { trustPaths } from "../../observe/question.ts";
+import type { HazardContext } from "../hazards.ts";
+import type { Problem } from "../plan.ts";
 
 export function droppedCrlHazards(context: HazardContext): Problem[] {
   const { spec, observation } = context;

@@ -1,6 +1,6 @@
 /** Whether a member's other CA is older than that of this machine's records, so that the member is what is out of date. */
-import type { MemberSpec } from "../../../cluster-file/spec.js";
-import type { HazardContext } from "../hazards.js";
+import type { MemberSpec } from "../../../cluster-file/spec.ts";
+import type { HazardContext } from "../hazards.ts";
 
 export const hasHostWithOwnCa = ({ observation }: HazardContext): boolean =>
   Object.values(observation.trust).some(({ foreignCa, trustedCas = [] }) => !foreignCa && trustedCas.length > 0);

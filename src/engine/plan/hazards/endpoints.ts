@@ -1,11 +1,11 @@
 /** What endpoints alone do not show. Each is said, and none is taken for absent. */
-import { namesText } from "../../../base/errors/advice.js";
-import type { Connection } from "../../../cluster-file/connection.js";
-import type { ListedObservation } from "../../observe/observation.js";
-import type { HazardCheck } from "../hazards.js";
-import type { Plan, Problem } from "../plan.js";
-import { isFull } from "../rules/reliable-members.js";
-import type { DisksByMember } from "../../observe/member-disk.js";
+import { namesText } from "../../../base/errors/advice.ts";
+import type { Connection } from "../../../cluster-file/connection.ts";
+import type { ListedObservation } from "../../observe/observation.ts";
+import type { HazardCheck } from "../hazards.ts";
+import type { Plan, Problem } from "../plan.ts";
+import { isFull } from "../rules/reliable-members.ts";
+import type { DisksByMember } from "../../observe/member-disk.ts";
 
 export const nameEachMember = "name an endpoint for each member; behind a port-forward, forward one port for each";
 

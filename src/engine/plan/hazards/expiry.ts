@@ -1,13 +1,13 @@
 /** Expired certificates make a cluster look broken in many ways. Each goal either replaces them or names the command. */
-import { byHand, joined, quorate, repeating, withBlank } from "../../../base/errors/advice.js";
-import type { Remedy } from "../../../base/errors/remedy.js";
-import { adviceFor, platformKeeps } from "../../../platforms/of-cluster.js";
-import { reachableHost, servingIn } from "../../observe/observation.js";
-import type { HazardCheck, HazardContext } from "../hazards.js";
-import { falseExpiryHazards } from "./clocks.js";
-import { refuse, type Problem } from "../plan.js";
-import { strandedMembers } from "../rules/replace-expired-ca.js";
-import { replacesExpiredCa } from "../trust-phase.js";
+import { byHand, joined, quorate, repeating, withBlank } from "../../../base/errors/advice.ts";
+import type { Remedy } from "../../../base/errors/remedy.ts";
+import { adviceFor, platformKeeps } from "../../../platforms/of-cluster.ts";
+import { reachableHost, servingIn } from "../../observe/observation.ts";
+import type { HazardCheck, HazardContext } from "../hazards.ts";
+import { falseExpiryHazards } from "./clocks.ts";
+import { refuse, type Problem } from "../plan.ts";
+import { strandedMembers } from "../rules/replace-expired-ca.ts";
+import { replacesExpiredCa } from "../trust-phase.ts";
 
 /** Refusals that make all other hazards meaningless. */
 export const expiryHazards: HazardCheck = (context) => {

@@ -1,12 +1,12 @@
 /** A join that would fail shows that only after the member's removal. */
-import { advertisingFlag as flag } from "../../observe/advertised-peers.js";
-import { settingOf } from "../../observe/member-start.js";
-import { reachableHost } from "../../observe/observation.js";
-import { joinsOnSnapshot } from "../../steps/first-log.js";
-import type { HazardContext } from "../hazards.js";
-import { refuse, type Plan, type Problem } from "../plan.js";
-import { again, byHand, joined } from "../../../base/errors/advice.js";
-import { generally } from "../../../base/errors/instructions.js";
+import { advertisingFlag as flag } from "../../observe/advertised-peers.ts";
+import { settingOf } from "../../observe/member-start.ts";
+import { reachableHost } from "../../observe/observation.ts";
+import { joinsOnSnapshot } from "../../steps/first-log.ts";
+import type { HazardContext } from "../hazards.ts";
+import { refuse, type Plan, type Problem } from "../plan.ts";
+import { again, byHand, joined } from "../../../base/errors/advice.ts";
+import { generally } from "../../../base/errors/instructions.ts";
 
 export function firstLogHazards({ spec, observation }: HazardContext, { stages }: Plan): Problem[] {
   const joiner = stages

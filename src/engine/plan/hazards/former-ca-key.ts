@@ -1,12 +1,12 @@
 /** While a change of the CA waits for clients, the former CA signs for the members. Its key may not be here. */
-import { byHand, quorate } from "../../../base/errors/advice.js";
-import type { Remedy } from "../../../base/errors/remedy.js";
-import { adviceFor } from "../../../platforms/of-cluster.js";
-import { replacesCertificates } from "../../steps/kinds.js";
-import type { HazardCheck } from "../hazards.js";
-import type { Problem } from "../plan.js";
-import { isRenewalHeld, trustSteps } from "../rules/trust.js";
-import { inPhase } from "../trust-phase.js";
+import { byHand, quorate } from "../../../base/errors/advice.ts";
+import type { Remedy } from "../../../base/errors/remedy.ts";
+import { adviceFor } from "../../../platforms/of-cluster.ts";
+import { replacesCertificates } from "../../steps/kinds.ts";
+import type { HazardCheck } from "../hazards.ts";
+import type { Problem } from "../plan.ts";
+import { isRenewalHeld, trustSteps } from "../rules/trust.ts";
+import { inPhase } from "../trust-phase.ts";
 
 export const finishCaChange: Remedy = byHand`finish the change of the CA with ${quorate("up")}, which names the clients that it waits for`;
 

@@ -1,7 +1,7 @@
 /** A new cluster does not begin with more access than its operator has chosen. One that exists is left as it is. */
-import { keysGiveAccess } from "../../observe/full-access.js";
-import type { HazardCheck, HazardContext } from "../hazards.js";
-import { refuse, type Problem } from "../plan.js";
+import { keysGiveAccess } from "../../observe/full-access.ts";
+import type { HazardCheck, HazardContext } from "../hazards.ts";
+import { refuse, type Problem } from "../plan.ts";
 
 export const foundingHazards: HazardCheck = (context) =>
   isUntouched(context) ? [...sharedCa(context), ...membersWithRoles(context)] : [];

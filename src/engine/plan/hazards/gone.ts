@@ -1,16 +1,16 @@
 /** What speaks against removing the members that the operator has called gone. */
-import { adviceWord } from "../../../base/errors/advice.js";
-import { withAdvice } from "../../../base/errors/advised.js";
-import type { ListedMember } from "../../../adapters/etcd/cluster.js";
-import type { Connection } from "../../../cluster-file/connection.js";
-import type { Facts } from "../../observe/facts.js";
-import { servingIn, type ListedObservation, type Observation } from "../../observe/observation.js";
-import { canRemove, formatQuorum, quorum, without } from "../../observe/quorum.js";
-import type { GoneMatch, GoneMember } from "../gone-members.js";
-import type { HazardCheck } from "../hazards.js";
-import { refuse, type Problem } from "../plan.js";
-import { nameEachMember } from "./endpoints.js";
-import { soundHazards } from "./upkeep.js";
+import { adviceWord } from "../../../base/errors/advice.ts";
+import { withAdvice } from "../../../base/errors/advised.ts";
+import type { ListedMember } from "../../../adapters/etcd/cluster.ts";
+import type { Connection } from "../../../cluster-file/connection.ts";
+import type { Facts } from "../../observe/facts.ts";
+import { servingIn, type ListedObservation, type Observation } from "../../observe/observation.ts";
+import { canRemove, formatQuorum, quorum, without } from "../../observe/quorum.ts";
+import type { GoneMatch, GoneMember } from "../gone-members.ts";
+import type { HazardCheck } from "../hazards.ts";
+import { refuse, type Problem } from "../plan.ts";
+import { nameEachMember } from "./endpoints.ts";
+import { soundHazards } from "./upkeep.ts";
 
 export const goneHazards: HazardCheck<Connection> = (context) => {
   const { request, facts, observation } = context;

@@ -1,7 +1,7 @@
 /** Without TLS and authentication, etcd answers HTTP only for the hosts of `host-whitelist` (server/embed/serve.go). */
-import type { HazardCheck } from "../hazards.js";
-import { refuse, type Problem } from "../plan.js";
-import { isBehind } from "../rules/roll.js";
+import type { HazardCheck } from "../hazards.ts";
+import { refuse, type Problem } from "../plan.ts";
+import { isBehind } from "../rules/roll.ts";
 
 /** A rolling restart reads from each member's metrics whether it is connected. */
 export const hostWhitelistHazards: HazardCheck = ({ spec, request, facts }): Problem[] => {

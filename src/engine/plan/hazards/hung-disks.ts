@@ -1,12 +1,12 @@
 /** A process that waits for a hung disk cannot be stopped, and nothing can be written beside it. */
-import { again, joined } from "../../../base/errors/advice.js";
-import type { Spec } from "../../../cluster-file/spec.js";
-import { adviceFor } from "../../../platforms/of-cluster.js";
-import { hungDiskRemedies, hungDisksIn, hungDiskText } from "../../observe/hung-disk.js";
-import type { Observation } from "../../observe/observation.js";
-import { kindOf, type Step } from "../../steps/kinds.js";
-import type { HazardContext } from "../hazards.js";
-import { refuse, type Plan, type Problem } from "../plan.js";
+import { again, joined } from "../../../base/errors/advice.ts";
+import type { Spec } from "../../../cluster-file/spec.ts";
+import { adviceFor } from "../../../platforms/of-cluster.ts";
+import { hungDiskRemedies, hungDisksIn, hungDiskText } from "../../observe/hung-disk.ts";
+import type { Observation } from "../../observe/observation.ts";
+import { kindOf, type Step } from "../../steps/kinds.ts";
+import type { HazardContext } from "../hazards.ts";
+import { refuse, type Plan, type Problem } from "../plan.ts";
 
 export const hungDiskRefusals = (spec: Spec, observation: Observation): Problem[] =>
   hungDisksIn(spec, observation).map(([name, disk]) => {

@@ -1,11 +1,11 @@
 /** A change of `tls.algorithm` replaces no key by itself, and the plan says so. */
-import { byHand, quorate, withBlank } from "../../../base/errors/advice.js";
-import type { Remedy } from "../../../base/errors/remedy.js";
-import { adviceFor } from "../../../platforms/of-cluster.js";
-import { factsAbout } from "../../observe/facts.js";
-import type { HazardCheck } from "../hazards.js";
-import type { Problem } from "../plan.js";
-import { trustSteps } from "../rules/trust.js";
+import { byHand, quorate, withBlank } from "../../../base/errors/advice.ts";
+import type { Remedy } from "../../../base/errors/remedy.ts";
+import { adviceFor } from "../../../platforms/of-cluster.ts";
+import { factsAbout } from "../../observe/facts.ts";
+import type { HazardCheck } from "../hazards.ts";
+import type { Problem } from "../plan.ts";
+import { trustSteps } from "../rules/trust.ts";
 
 const renew: Remedy = byHand`the next renewal makes new keys; to have them now, run ${quorate("certs", "renew", "--force")}`;
 const request: Remedy = byHand`quorate cannot certify new keys here; request certificates with ${withBlank(quorate("certs", "csr", "--out", "DIR"))}, or remove \`tls.algorithm\``;

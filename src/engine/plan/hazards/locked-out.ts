@@ -1,12 +1,12 @@
 /** quorate must be able to ask the members before it changes them, and the cluster file names its certificate. */
-import { byHand, quorate } from "../../../base/errors/advice.js";
-import { adviceFor } from "../../../platforms/of-cluster.js";
-import { connectionText, type NewConnection } from "../../observe/new-connections.js";
-import { servingIn } from "../../observe/observation.js";
-import { firstCheckpoint } from "../connections/simulate.js";
-import type { HazardCheck } from "../hazards.js";
-import { refuse } from "../plan.js";
-import { replacesExpiredCa } from "../trust-phase.js";
+import { byHand, quorate } from "../../../base/errors/advice.ts";
+import { adviceFor } from "../../../platforms/of-cluster.ts";
+import { connectionText, type NewConnection } from "../../observe/new-connections.ts";
+import { servingIn } from "../../observe/observation.ts";
+import { firstCheckpoint } from "../connections/simulate.ts";
+import type { HazardCheck } from "../hazards.ts";
+import { refuse } from "../plan.ts";
+import { replacesExpiredCa } from "../trust-phase.ts";
 
 const threeRuns = byHand`run ${quorate("up")} three times: with both CAs in the CA's file and the old certificates, then with the new certificates, then with the new CA alone (docs/certificates.md#use-your-companys-ca)`;
 

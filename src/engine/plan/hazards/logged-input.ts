@@ -1,11 +1,11 @@
 /** With `log_input`, sudo records everything that quorate sends to a host. */
-import { acceptingLoggedInput } from "../../../base/errors/logged-input.js";
-import { adviceFor } from "../../../platforms/of-cluster.js";
-import { reachableHost } from "../../observe/observation.js";
-import { joinsOnSnapshot } from "../../steps/first-log.js";
-import { kindOf, type Step } from "../../steps/kinds.js";
-import type { HazardContext } from "../hazards.js";
-import { refuse, type Plan, type Problem } from "../plan.js";
+import { acceptingLoggedInput } from "../../../base/errors/logged-input.ts";
+import { adviceFor } from "../../../platforms/of-cluster.ts";
+import { reachableHost } from "../../observe/observation.ts";
+import { joinsOnSnapshot } from "../../steps/first-log.ts";
+import { kindOf, type Step } from "../../steps/kinds.ts";
+import type { HazardContext } from "../hazards.ts";
+import { refuse, type Plan, type Problem } from "../plan.ts";
 
 const membersKeys = "the members' private keys";
 

@@ -1,13 +1,13 @@
-import { adviceFor, platformKeeps } from "../../../platforms/of-cluster.js";
-import { reachableHost, type Observation } from "../../observe/observation.js";
-import { dataFolders, trustRoot } from "../../observe/question.js";
-import type { MemberSpec, Spec } from "../../../cluster-file/spec.js";
-import type { HazardCheck, HazardContext } from "../hazards.js";
-import { refuse, type Plan, type Problem } from "../plan.js";
-import { refusalOf } from "../../../base/versions/hazards.js";
-import { supervisorOf } from "../../../adapters/host/places/supervisors.js";
-import { isLocalCluster } from "../../../cluster-file/local-cluster.js";
-import type { MemberNeeds } from "./needs.js";
+import { adviceFor, platformKeeps } from "../../../platforms/of-cluster.ts";
+import { reachableHost, type Observation } from "../../observe/observation.ts";
+import { dataFolders, trustRoot } from "../../observe/question.ts";
+import type { MemberSpec, Spec } from "../../../cluster-file/spec.ts";
+import type { HazardCheck, HazardContext } from "../hazards.ts";
+import { refuse, type Plan, type Problem } from "../plan.ts";
+import { refusalOf } from "../../../base/versions/hazards.ts";
+import { supervisorOf } from "../../../adapters/host/places/supervisors.ts";
+import { isLocalCluster } from "../../../cluster-file/local-cluster.ts";
+import type { MemberNeeds } from "./needs.ts";
 
 const supportedArchs = ["amd64", "arm64", "ppc64le", "s390x"];
 const littleMemory = 512 * 2 ** 20;

@@ -1,14 +1,14 @@
-import { adviceWord, byHand, namesText, quorate, repeating } from "../../../base/errors/advice.js";
-import { generally } from "../../../base/errors/instructions.js";
-import { adviceFor } from "../../../platforms/of-cluster.js";
-import type { Facts } from "../../observe/facts.js";
-import { readListing } from "../../observe/member-list.js";
-import { mayHaveData, quorumOf } from "../../observe/quorum.js";
-import { isGone, mayBeRemoved } from "../rules/remove-members.js";
-import type { MemberSpec } from "../../../cluster-file/spec.js";
-import type { HazardCheck } from "../hazards.js";
-import { refuse, type Problem } from "../plan.js";
-import type { PlanRequest } from "../request.js";
+import { adviceWord, byHand, namesText, quorate, repeating } from "../../../base/errors/advice.ts";
+import { generally } from "../../../base/errors/instructions.ts";
+import { adviceFor } from "../../../platforms/of-cluster.ts";
+import type { Facts } from "../../observe/facts.ts";
+import { readListing } from "../../observe/member-list.ts";
+import { mayHaveData, quorumOf } from "../../observe/quorum.ts";
+import { isGone, mayBeRemoved } from "../rules/remove-members.ts";
+import type { MemberSpec } from "../../../cluster-file/spec.ts";
+import type { HazardCheck } from "../hazards.ts";
+import { refuse, type Problem } from "../plan.ts";
+import type { PlanRequest } from "../request.ts";
 
 /** An unexpected member counts towards the quorum; it is removed only when the operator names it. */
 export const membershipHazards: HazardCheck = ({ request, facts, spec, observation }) => {

@@ -1,12 +1,12 @@
 /** No member is started on another member's data, and no data that has replaced a member's is accepted unasked. */
-import { byHand, quorate } from "../../../base/errors/advice.js";
-import { adviceFor } from "../../../platforms/of-cluster.js";
-import { twinsOf } from "../../observe/data-owner.js";
-import { replacedData, replacedDataStep } from "../../observe/founded-anew.js";
-import type { MemberSpec } from "../../../cluster-file/spec.js";
-import type { HazardCheck, HazardContext } from "../hazards.js";
-import { refuse, type Problem } from "../plan.js";
-import { isGivenUp } from "../rules/remove-members.js";
+import { byHand, quorate } from "../../../base/errors/advice.ts";
+import { adviceFor } from "../../../platforms/of-cluster.ts";
+import { twinsOf } from "../../observe/data-owner.ts";
+import { replacedData, replacedDataStep } from "../../observe/founded-anew.ts";
+import type { MemberSpec } from "../../../cluster-file/spec.ts";
+import type { HazardCheck, HazardContext } from "../hazards.ts";
+import { refuse, type Problem } from "../plan.ts";
+import { isGivenUp } from "../rules/remove-members.ts";
 
 const putRight = byHand`run ${quorate("recover")}, which keeps all keys; or put each directory back on its host`;
 

@@ -1,16 +1,16 @@
 /** Whether the directories to which a plan moves data can take it. All are checked before any member stops. */
 import { dirname, relative } from "node:path";
-import type { Reachable } from "../../../adapters/host/host.js";
-import { repeating } from "../../../base/errors/advice.js";
-import { memberNamed, type MemberSpec } from "../../../cluster-file/spec.js";
-import { adviceFor } from "../../../platforms/of-cluster.js";
-import { isWithin, movingParts, significantNames, type DataPart } from "../../observe/data-layout.js";
-import { reachableHost } from "../../observe/observation.js";
-import { dataFolders } from "../../observe/question.js";
-import { relocationIn } from "../../steps/kinds.js";
-import { keptBy, type Relocation } from "../../steps/relocation.js";
-import type { HazardContext } from "../hazards.js";
-import { refuse, type Plan, type Problem } from "../plan.js";
+import type { Reachable } from "../../../adapters/host/host.ts";
+import { repeating } from "../../../base/errors/advice.ts";
+import { memberNamed, type MemberSpec } from "../../../cluster-file/spec.ts";
+import { adviceFor } from "../../../platforms/of-cluster.ts";
+import { isWithin, movingParts, significantNames, type DataPart } from "../../observe/data-layout.ts";
+import { reachableHost } from "../../observe/observation.ts";
+import { dataFolders } from "../../observe/question.ts";
+import { relocationIn } from "../../steps/kinds.ts";
+import { keptBy, type Relocation } from "../../steps/relocation.ts";
+import type { HazardContext } from "../hazards.ts";
+import { refuse, type Plan, type Problem } from "../plan.ts";
 
 const mebibyte = 2 ** 20;
 /** Bytes besides the copy. etcd allocates a WAL segment of 64 MB at its start, and the data grows until the stop. */

@@ -1,9 +1,9 @@
 /** A member whose name does not resolve on another host could not be dialled from there, and would stay cut off. */
-import { again, byHand, joined, namesText } from "../../../base/errors/advice.js";
-import type { MemberSpec } from "../../../cluster-file/spec.js";
-import { adviceFor } from "../../../platforms/of-cluster.js";
-import type { HazardContext } from "../hazards.js";
-import type { Problem } from "../plan.js";
+import { again, byHand, joined, namesText } from "../../../base/errors/advice.ts";
+import type { MemberSpec } from "../../../cluster-file/spec.ts";
+import { adviceFor } from "../../../platforms/of-cluster.ts";
+import type { HazardContext } from "../hazards.ts";
+import type { Problem } from "../plan.ts";
 
 /** By host name: the members whose hosts do not resolve it. A host that could not be asked is not among them. */
 export type UnresolvedNames = Readonly<Record<string, readonly string[]>>;

@@ -1,18 +1,18 @@
 /** Checks what the steps of a plan need (`steps/needs.ts`). No goal lists these checks. */
-import { everyPlace, type MemberSpec } from "../../../cluster-file/spec.js";
-import type { Reachable } from "../../../adapters/host/host.js";
-import { reachableHost } from "../../observe/observation.js";
-import { needsOf } from "../../steps/kinds.js";
-import type { StepNeed } from "../../steps/needs.js";
-import type { HazardContext } from "../hazards.js";
-import type { Plan, Problem } from "../plan.js";
-import { signingClockHazards } from "./clocks.js";
-import { diskProblems } from "./disks.js";
-import { machineProblems } from "./machine.js";
-import { nameProblems } from "./names.js";
-import { otherCaHazards } from "./other-ca.js";
-import { listHazards } from "./trust.js";
-import { droppedCrlHazards } from "./dropped-crl.js";
+import { everyPlace, type MemberSpec } from "../../../cluster-file/spec.ts";
+import type { Reachable } from "../../../adapters/host/host.ts";
+import { reachableHost } from "../../observe/observation.ts";
+import { needsOf } from "../../steps/kinds.ts";
+import type { StepNeed } from "../../steps/needs.ts";
+import type { HazardContext } from "../hazards.ts";
+import type { Plan, Problem } from "../plan.ts";
+import { signingClockHazards } from "./clocks.ts";
+import { diskProblems } from "./disks.ts";
+import { machineProblems } from "./machine.ts";
+import { nameProblems } from "./names.ts";
+import { otherCaHazards } from "./other-ca.ts";
+import { listHazards } from "./trust.ts";
+import { droppedCrlHazards } from "./dropped-crl.ts";
 
 /** All that the steps of one member need, with the observation of its host. */
 export interface MemberNeeds {

@@ -1,10 +1,10 @@
-import { addressIn } from "../../../cluster-file/any-address.js";
-import type { MemberSpec } from "../../../cluster-file/spec.js";
-import { reachableHost } from "../../observe/observation.js";
-import { isBehind } from "../rules/roll.js";
-import type { HazardCheck } from "../hazards.js";
-import type { Problem } from "../plan.js";
-import { takenPorts } from "./taken-ports.js";
+import { addressIn } from "../../../cluster-file/any-address.ts";
+import type { MemberSpec } from "../../../cluster-file/spec.ts";
+import { reachableHost } from "../../observe/observation.ts";
+import { isBehind } from "../rules/roll.ts";
+import type { HazardCheck } from "../hazards.ts";
+import type { Problem } from "../plan.ts";
+import { takenPorts } from "./taken-ports.ts";
 
 /** Listen addresses that the host lacks, and ports in use. Only for members that are to be started or restarted. */
 export const networkHazards: HazardCheck = (context) => {

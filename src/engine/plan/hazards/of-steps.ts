@@ -1,17 +1,17 @@
 /** The hazards that depend on which steps a plan has. They are checked on a plan that was made without them. */
-import type { HazardContext } from "../hazards.js";
-import type { Plan, Problem } from "../plan.js";
-import { firstLogHazards } from "./first-log.js";
-import { hungDiskHazards } from "./hung-disks.js";
-import { loggedInputHazards } from "./logged-input.js";
-import { releaseHazards } from "./machine.js";
-import { moveHazards } from "./move-target.js";
-import { unmetNeeds } from "./needs.js";
-import { reconfigHazards } from "./reconfig.js";
-import { startScriptHazards } from "./start-scripts.js";
-import { stopHazards } from "./stop-effects.js";
-import { unknownVersionHazards } from "./unknown-version.js";
-import { unreadMetricsHazards } from "./unseen.js";
+import type { HazardContext } from "../hazards.ts";
+import type { Plan, Problem } from "../plan.ts";
+import { firstLogHazards } from "./first-log.ts";
+import { hungDiskHazards } from "./hung-disks.ts";
+import { loggedInputHazards } from "./logged-input.ts";
+import { releaseHazards } from "./machine.ts";
+import { moveHazards } from "./move-target.ts";
+import { unmetNeeds } from "./needs.ts";
+import { reconfigHazards } from "./reconfig.ts";
+import { startScriptHazards } from "./start-scripts.ts";
+import { stopHazards } from "./stop-effects.ts";
+import { unknownVersionHazards } from "./unknown-version.ts";
+import { unreadMetricsHazards } from "./unseen.ts";
 
 const checks = [
   releaseHazards,

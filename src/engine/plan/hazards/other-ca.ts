@@ -3,15 +3,15 @@
  * the records may be from before a rotation: the dropped CA would let its clients in again, and shut the present ones
  * out. The hosts' files decide, since the members may be stopped.
  */
-import { byHand, namesText, quorate, withBlank } from "../../../base/errors/advice.js";
-import type { Remedy } from "../../../base/errors/remedy.js";
-import { everyone, type MemberSpec } from "../../../cluster-file/spec.js";
-import { adviceFor } from "../../../platforms/of-cluster.js";
-import { reachableHost } from "../../observe/observation.js";
-import type { HazardContext } from "../hazards.js";
-import { refuse, type Plan, type Problem } from "../plan.js";
-import { hasHostWithOwnCa, predatesOwnCa } from "./earlier-ca.js";
-import { isPeerCaChanged, newestRecords } from "./trust.js";
+import { byHand, namesText, quorate, withBlank } from "../../../base/errors/advice.ts";
+import type { Remedy } from "../../../base/errors/remedy.ts";
+import { everyone, type MemberSpec } from "../../../cluster-file/spec.ts";
+import { adviceFor } from "../../../platforms/of-cluster.ts";
+import { reachableHost } from "../../observe/observation.ts";
+import type { HazardContext } from "../hazards.ts";
+import { refuse, type Plan, type Problem } from "../plan.ts";
+import { hasHostWithOwnCa, predatesOwnCa } from "./earlier-ca.ts";
+import { isPeerCaChanged, newestRecords } from "./trust.ts";
 
 export function otherCaHazards(context: HazardContext, { stages }: Plan): Problem[] {
   const { spec, observation } = context;

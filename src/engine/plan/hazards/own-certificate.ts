@@ -1,11 +1,11 @@
 /** This machine's own certificate, and what only a machine with the CA's key can renew. */
-import { byHand, quorate } from "../../../base/errors/advice.js";
-import type { Spec } from "../../../cluster-file/spec.js";
-import { adviceFor } from "../../../platforms/of-cluster.js";
-import { servingIn, type Observation } from "../../observe/observation.js";
-import { newExport, ownCertificateText, whyInvalid } from "../../observe/own-certificate.js";
-import type { HazardCheck } from "../hazards.js";
-import { refuse, type Problem } from "../plan.js";
+import { byHand, quorate } from "../../../base/errors/advice.ts";
+import type { Spec } from "../../../cluster-file/spec.ts";
+import { adviceFor } from "../../../platforms/of-cluster.ts";
+import { servingIn, type Observation } from "../../observe/observation.ts";
+import { newExport, ownCertificateText, whyInvalid } from "../../observe/own-certificate.ts";
+import type { HazardCheck } from "../hazards.ts";
+import { refuse, type Problem } from "../plan.ts";
 
 /** Members that refuse this machine look as if they were down, so all other hazards would mislead. */
 export const shutOutHazards: HazardCheck = ({ spec, goal, observation }) => {

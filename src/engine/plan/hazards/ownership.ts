@@ -1,6 +1,6 @@
 /** quorate changes a host only where the member is its own, or where nothing is. `hazards` applies this to every goal. */
 import { basename } from "node:path";
-import { everyone, type MemberSpec } from "../../../cluster-file/spec.js";
+import { everyone, type MemberSpec } from "../../../cluster-file/spec.ts";
 import {
   adviceWord,
   again,
@@ -12,21 +12,21 @@ import {
   withFile,
   withoutCluster,
   withoutFile,
-} from "../../../base/errors/advice.js";
-import type { Remedy } from "../../../base/errors/remedy.js";
-import { adviceOf } from "../../../base/errors/advised.js";
-import { markerPath, type DataUser, type Reachable } from "../../../adapters/host/host.js";
-import { adviceFor } from "../../../platforms/of-cluster.js";
-import { isInPlace } from "../../observe/in-place.js";
-import { markerText, readMarker } from "../../observe/member-marker.js";
-import { reachableHost } from "../../observe/observation.js";
-import { otherClusterAt, type OtherCluster } from "../../observe/other-cluster.js";
-import { hasFiles, ownershipOf, podOnPorts, type Ownership } from "../../observe/ownership.js";
-import type { GoalKind } from "../goals/goal.js";
-import type { HazardContext } from "../hazards.js";
-import { refuse, type Problem } from "../plan.js";
-import { isGivenUp } from "../rules/remove-members.js";
-import { supervisorOf } from "../../../adapters/host/places/supervisors.js";
+} from "../../../base/errors/advice.ts";
+import type { Remedy } from "../../../base/errors/remedy.ts";
+import { adviceOf } from "../../../base/errors/advised.ts";
+import { markerPath, type DataUser, type Reachable } from "../../../adapters/host/host.ts";
+import { adviceFor } from "../../../platforms/of-cluster.ts";
+import { isInPlace } from "../../observe/in-place.ts";
+import { markerText, readMarker } from "../../observe/member-marker.ts";
+import { reachableHost } from "../../observe/observation.ts";
+import { otherClusterAt, type OtherCluster } from "../../observe/other-cluster.ts";
+import { hasFiles, ownershipOf, podOnPorts, type Ownership } from "../../observe/ownership.ts";
+import type { GoalKind } from "../goals/goal.ts";
+import type { HazardContext } from "../hazards.ts";
+import { refuse, type Problem } from "../plan.ts";
+import { isGivenUp } from "../rules/remove-members.ts";
+import { supervisorOf } from "../../../adapters/host/places/supervisors.ts";
 
 /** One member on its host, and the goal that is to change it. */
 interface Place {

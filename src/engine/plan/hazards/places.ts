@@ -1,6 +1,6 @@
 /** Data, units and owners that differ from the cluster file: a member started as the file says would not find its data. */
 import { join } from "node:path";
-import type { DataFact, Reachable } from "../../../adapters/host/host.js";
+import type { DataFact, Reachable } from "../../../adapters/host/host.ts";
 import {
   adviceWord,
   byHand,
@@ -10,24 +10,24 @@ import {
   repeating,
   withFile,
   withoutFile,
-} from "../../../base/errors/advice.js";
-import { generally } from "../../../base/errors/instructions.js";
-import { adviceFor } from "../../../platforms/of-cluster.js";
-import { isWithin, snapOf, walOf } from "../../observe/data-layout.js";
-import { readMarker } from "../../observe/member-marker.js";
-import { hasFilesIn } from "../../observe/move-facts.js";
-import { factsAbout, type MemberFacts } from "../../observe/facts.js";
-import { isInPlace } from "../../observe/in-place.js";
-import { notMovedYet } from "../../observe/not-moved-yet.js";
-import { reachableHost } from "../../observe/observation.js";
-import { dataFolders, trustPaths, trustRoot } from "../../observe/question.js";
-import { everyone, type MemberSpec } from "../../../cluster-file/spec.js";
-import type { HazardCheck, HazardContext } from "../hazards.js";
-import { refuse, type Problem } from "../plan.js";
-import { beginsAnew, relocationOf } from "../rules/move-data.js";
-import { isBehind } from "../rules/roll.js";
-import { supervisorOf } from "../../../adapters/host/places/supervisors.js";
-import { foldersOf } from "../../observe/member-start.js";
+} from "../../../base/errors/advice.ts";
+import { generally } from "../../../base/errors/instructions.ts";
+import { adviceFor } from "../../../platforms/of-cluster.ts";
+import { isWithin, snapOf, walOf } from "../../observe/data-layout.ts";
+import { readMarker } from "../../observe/member-marker.ts";
+import { hasFilesIn } from "../../observe/move-facts.ts";
+import { factsAbout, type MemberFacts } from "../../observe/facts.ts";
+import { isInPlace } from "../../observe/in-place.ts";
+import { notMovedYet } from "../../observe/not-moved-yet.ts";
+import { reachableHost } from "../../observe/observation.ts";
+import { dataFolders, trustPaths, trustRoot } from "../../observe/question.ts";
+import { everyone, type MemberSpec } from "../../../cluster-file/spec.ts";
+import type { HazardCheck, HazardContext } from "../hazards.ts";
+import { refuse, type Problem } from "../plan.ts";
+import { beginsAnew, relocationOf } from "../rules/move-data.ts";
+import { isBehind } from "../rules/roll.ts";
+import { supervisorOf } from "../../../adapters/host/places/supervisors.ts";
+import { foldersOf } from "../../observe/member-start.ts";
 
 export const placeHazards: HazardCheck = (context) =>
   context.spec.members.flatMap((member) => elsewhere(context, member, factsAbout(context.facts, member)));

@@ -1,13 +1,13 @@
-import type { Observation } from "../../observe/observation.js";
-import { everyone, everyPlace, type MemberSpec } from "../../../cluster-file/spec.js";
-import { hasPlace } from "../../../cluster-file/target.js";
-import type { ErrorCode } from "../../../base/errors/errors.js";
-import { adviceWord, again, byHand, joined } from "../../../base/errors/advice.js";
-import { adviceOf, remediesOf, withAdvice } from "../../../base/errors/advised.js";
-import { adviceFor } from "../../../platforms/of-cluster.js";
-import { quorumOf } from "../../observe/quorum.js";
-import type { HazardCheck, HazardContext } from "../hazards.js";
-import type { Problem } from "../plan.js";
+import type { Observation } from "../../observe/observation.ts";
+import { everyone, everyPlace, type MemberSpec } from "../../../cluster-file/spec.ts";
+import { hasPlace } from "../../../cluster-file/target.ts";
+import type { ErrorCode } from "../../../base/errors/errors.ts";
+import { adviceWord, again, byHand, joined } from "../../../base/errors/advice.ts";
+import { adviceOf, remediesOf, withAdvice } from "../../../base/errors/advised.ts";
+import { adviceFor } from "../../../platforms/of-cluster.ts";
+import { quorumOf } from "../../observe/quorum.ts";
+import type { HazardCheck, HazardContext } from "../hazards.ts";
+import type { Problem } from "../plan.ts";
 
 type Seen = Pick<HazardContext, "spec" | "observation">;
 

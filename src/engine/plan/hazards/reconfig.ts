@@ -2,16 +2,16 @@
  * etcd's strict reconfiguration check refuses a new member, even a learner, while too few voters are connected
  * (mayAddMember in server/etcdserver). Its rules for a removal and a promotion follow from the guards of those steps.
  */
-import { again, byHand, namesText, onlyIf, quorate, withFile, withoutFile } from "../../../base/errors/advice.js";
-import { compareVersions, lineOf } from "../../../base/versions/versions.js";
-import { adviceFor } from "../../../platforms/of-cluster.js";
-import type { Facts } from "../../observe/facts.js";
-import { readListing } from "../../observe/member-list.js";
-import { servingIn } from "../../observe/observation.js";
-import { isLive, isVoter, quorumOf } from "../../observe/quorum.js";
-import { effectOf } from "../../steps/kinds.js";
-import type { HazardContext } from "../hazards.js";
-import { refuse, type Plan, type Problem } from "../plan.js";
+import { again, byHand, namesText, onlyIf, quorate, withFile, withoutFile } from "../../../base/errors/advice.ts";
+import { compareVersions, lineOf } from "../../../base/versions/versions.ts";
+import { adviceFor } from "../../../platforms/of-cluster.ts";
+import type { Facts } from "../../observe/facts.ts";
+import { readListing } from "../../observe/member-list.ts";
+import { servingIn } from "../../observe/observation.ts";
+import { isLive, isVoter, quorumOf } from "../../observe/quorum.ts";
+import { effectOf } from "../../steps/kinds.ts";
+import type { HazardContext } from "../hazards.ts";
+import { refuse, type Plan, type Problem } from "../plan.ts";
 
 /** Earlier versions need every voter (etcd-io/etcd#21667, #21669). Later ones count the new member as one that is down. */
 export function votersNeededToAdd(voters: number, version: string): number {

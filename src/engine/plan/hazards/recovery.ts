@@ -1,22 +1,22 @@
 /** What keeps a recovery from being planned, and what a recovery keeps other goals from. */
-import { byHand, quorate } from "../../../base/errors/advice.js";
-import { invariant } from "../../../base/errors/errors.js";
-import { adviceOf } from "../../../base/errors/advised.js";
-import { adviceFor } from "../../../platforms/of-cluster.js";
-import { servingIn } from "../../observe/observation.js";
-import { isLive } from "../../observe/quorum.js";
-import type { Diagnosis, Objection } from "../../recovery/diagnosis.js";
-import { settingsHazards } from "../etcd-settings.js";
-import type { HazardCheck, HazardContext } from "../hazards.js";
-import { refuse, type Plan, type Problem } from "../plan.js";
-import { hungDiskRefusals } from "./hung-disks.js";
-import { machineHazards } from "./machine.js";
-import { networkHazards } from "./network.js";
-import { closedHazards, ownerHazards, placeHazards, unitHazards } from "./places.js";
-import { denials, deniedHosts } from "./reach.js";
-import { trustHazards } from "./trust.js";
-import { accessHazards } from "./upkeep.js";
-import { writeLimitHazards } from "./write-limits.js";
+import { byHand, quorate } from "../../../base/errors/advice.ts";
+import { invariant } from "../../../base/errors/errors.ts";
+import { adviceOf } from "../../../base/errors/advised.ts";
+import { adviceFor } from "../../../platforms/of-cluster.ts";
+import { servingIn } from "../../observe/observation.ts";
+import { isLive } from "../../observe/quorum.ts";
+import type { Diagnosis, Objection } from "../../recovery/diagnosis.ts";
+import { settingsHazards } from "../etcd-settings.ts";
+import type { HazardCheck, HazardContext } from "../hazards.ts";
+import { refuse, type Plan, type Problem } from "../plan.ts";
+import { hungDiskRefusals } from "./hung-disks.ts";
+import { machineHazards } from "./machine.ts";
+import { networkHazards } from "./network.ts";
+import { closedHazards, ownerHazards, placeHazards, unitHazards } from "./places.ts";
+import { denials, deniedHosts } from "./reach.ts";
+import { trustHazards } from "./trust.ts";
+import { accessHazards } from "./upkeep.ts";
+import { writeLimitHazards } from "./write-limits.ts";
 
 const forStarts = [
   unitHazards,

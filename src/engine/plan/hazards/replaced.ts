@@ -1,12 +1,12 @@
 import { basename, join } from "node:path";
-import { adviceWord, byHand, quorate } from "../../../base/errors/advice.js";
-import { adviceFor } from "../../../platforms/of-cluster.js";
-import { reachableHost } from "../../observe/observation.js";
-import { releasePath } from "../../observe/question.js";
-import type { MemberSpec } from "../../../cluster-file/spec.js";
-import { compareVersions, lineOf } from "../../../base/versions/versions.js";
-import type { HazardCheck } from "../hazards.js";
-import type { Problem } from "../plan.js";
+import { adviceWord, byHand, quorate } from "../../../base/errors/advice.ts";
+import { adviceFor } from "../../../platforms/of-cluster.ts";
+import { reachableHost } from "../../observe/observation.ts";
+import { releasePath } from "../../observe/question.ts";
+import type { MemberSpec } from "../../../cluster-file/spec.ts";
+import { compareVersions, lineOf } from "../../../base/versions/versions.ts";
+import type { HazardCheck } from "../hazards.ts";
+import type { Problem } from "../plan.ts";
 
 /**
  * Binaries that were replaced without quorate, for example by a package upgrade: going back to the earlier version

@@ -1,14 +1,14 @@
 /** What keeps a restore from replacing what is there. */
-import { adviceWord, byHand, quorate } from "../../../base/errors/advice.js";
-import { adviceFor } from "../../../platforms/of-cluster.js";
-import { factsAbout } from "../../observe/facts.js";
-import { isOccupied } from "../../observe/leftovers.js";
-import { reachableHost } from "../../observe/observation.js";
-import type { HazardCheck } from "../hazards.js";
-import { refuse, type Problem } from "../plan.js";
-import { membersAt, restorationOf } from "../restoration.js";
-import { missingDisk } from "../../observe/marked-disks.js";
-import { deniedHosts } from "./reach.js";
+import { adviceWord, byHand, quorate } from "../../../base/errors/advice.ts";
+import { adviceFor } from "../../../platforms/of-cluster.ts";
+import { factsAbout } from "../../observe/facts.ts";
+import { isOccupied } from "../../observe/leftovers.ts";
+import { reachableHost } from "../../observe/observation.ts";
+import type { HazardCheck } from "../hazards.ts";
+import { refuse, type Problem } from "../plan.ts";
+import { membersAt, restorationOf } from "../restoration.ts";
+import { missingDisk } from "../../observe/marked-disks.ts";
+import { deniedHosts } from "./reach.ts";
 
 /** Only this cluster's data is moved aside without being named, and no other cluster's etcd is stopped. */
 export const otherDataHazards: HazardCheck = ({ request, observation, facts, moveAside }) => {

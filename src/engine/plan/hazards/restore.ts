@@ -1,14 +1,14 @@
 /** What keeps a restore from building the new cluster. */
-import { quorate, repeating, withFile, withoutFile } from "../../../base/errors/advice.js";
-import { withAdvice } from "../../../base/errors/advised.js";
-import { adviceFor } from "../../../platforms/of-cluster.js";
-import { plannedClusterId } from "../../observe/facts-of.js";
-import { servingIn } from "../../observe/observation.js";
-import { latestRestore } from "../../observe/restore-record.js";
-import type { HazardCheck } from "../hazards.js";
-import { refuse, type Problem } from "../plan.js";
-import { membersAt, restorationOf } from "../restoration.js";
-import { reachHazards } from "./reach.js";
+import { quorate, repeating, withFile, withoutFile } from "../../../base/errors/advice.ts";
+import { withAdvice } from "../../../base/errors/advised.ts";
+import { adviceFor } from "../../../platforms/of-cluster.ts";
+import { plannedClusterId } from "../../observe/facts-of.ts";
+import { servingIn } from "../../observe/observation.ts";
+import { latestRestore } from "../../observe/restore-record.ts";
+import type { HazardCheck } from "../hazards.ts";
+import { refuse, type Problem } from "../plan.ts";
+import { membersAt, restorationOf } from "../restoration.ts";
+import { reachHazards } from "./reach.ts";
 
 /** The check needs every member. After it, a lost host must not keep clients from the others. */
 export const everyHostHazards: HazardCheck = (context) =>

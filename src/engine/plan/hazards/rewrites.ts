@@ -1,15 +1,15 @@
 /** Reports a compaction that avoids a rewrite, and refuses one for which no safe revision is known. */
-import type { Connection } from "../../../cluster-file/connection.js";
-import { hazardNamed } from "../../../base/versions/hazards.js";
-import { withNewRevision } from "../../../base/errors/new-revision.js";
-import { byHand, joined, repeating } from "../../../base/errors/advice.js";
-import { generally } from "../../../base/errors/instructions.js";
-import { adviceFor } from "../../../platforms/of-cluster.js";
-import type { HazardCheck } from "../hazards.js";
-import { refuse } from "../plan.js";
-import { isFull } from "../rules/reliable-members.js";
-import { noUpkeep } from "../upkeep.js";
-import { soundHazards } from "./upkeep.js";
+import type { Connection } from "../../../cluster-file/connection.ts";
+import { hazardNamed } from "../../../base/versions/hazards.ts";
+import { withNewRevision } from "../../../base/errors/new-revision.ts";
+import { byHand, joined, repeating } from "../../../base/errors/advice.ts";
+import { generally } from "../../../base/errors/instructions.ts";
+import { adviceFor } from "../../../platforms/of-cluster.ts";
+import type { HazardCheck } from "../hazards.ts";
+import { refuse } from "../plan.ts";
+import { isFull } from "../rules/reliable-members.ts";
+import { noUpkeep } from "../upkeep.ts";
+import { soundHazards } from "./upkeep.ts";
 
 export const rewriteHazards: HazardCheck<Connection> = (context) => {
   const { request, goal, facts, spec } = context;

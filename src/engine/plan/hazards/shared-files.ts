@@ -1,13 +1,13 @@
 /** Files of others at `paths.links` and `paths.ca-copy`. quorate never replaces them. */
-import type { Reachable } from "../../../adapters/host/host.js";
-import { linksIn } from "../../../cluster-file/shared-paths.js";
-import type { MemberSpec } from "../../../cluster-file/spec.js";
-import { factsAbout } from "../../observe/facts.js";
-import { reachableHost } from "../../observe/observation.js";
-import { obstacleTo } from "../../observe/shared-files.js";
-import { includesAll, joinCas } from "../../observe/trusted-cas.js";
-import type { HazardCheck, HazardContext } from "../hazards.js";
-import type { Problem } from "../plan.js";
+import type { Reachable } from "../../../adapters/host/host.ts";
+import { linksIn } from "../../../cluster-file/shared-paths.ts";
+import type { MemberSpec } from "../../../cluster-file/spec.ts";
+import { factsAbout } from "../../observe/facts.ts";
+import { reachableHost } from "../../observe/observation.ts";
+import { obstacleTo } from "../../observe/shared-files.ts";
+import { includesAll, joinCas } from "../../observe/trusted-cas.ts";
+import type { HazardCheck, HazardContext } from "../hazards.ts";
+import type { Problem } from "../plan.ts";
 
 export const sharedFileHazards: HazardCheck = (context) =>
   context.spec.members.flatMap((member) => {

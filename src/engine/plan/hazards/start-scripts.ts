@@ -1,8 +1,8 @@
 /** Warns of what a start script may do during a repair, where only a real start would show whether it does. */
-import { updateSpoilsLearner } from "../../../base/versions/learner-update.js";
-import type { Step } from "../../steps/kinds.js";
-import type { Plan, Problem } from "../plan.js";
-import type { HazardContext } from "../hazards.js";
+import { updateSpoilsLearner } from "../../../base/versions/learner-update.ts";
+import type { Step } from "../../steps/kinds.ts";
+import type { Plan, Problem } from "../plan.ts";
+import type { HazardContext } from "../hazards.ts";
 
 export function startScriptHazards(context: HazardContext, { stages }: Plan): Problem[] {
   const steps = stages.flatMap((stage) => stage.steps);

@@ -1,12 +1,12 @@
 /** What the steps of a plan would set off, as the members' places tell it. */
-import type { Disturbance } from "../../../adapters/host/host.js";
-import { setOff, sparingClients, type Consequence } from "../../../adapters/host/set-off.js";
-import { reachableHost, type Observation } from "../../observe/observation.js";
-import { kindOf, type Step } from "../../steps/kinds.js";
-import { goals } from "../goals/goals.js";
-import type { HazardContext } from "../hazards.js";
-import type { Plan, Problem } from "../plan.js";
-import { clientUnitsOf } from "../../../cluster-file/clients/listed-client.js";
+import type { Disturbance } from "../../../adapters/host/host.ts";
+import { setOff, sparingClients, type Consequence } from "../../../adapters/host/set-off.ts";
+import { reachableHost, type Observation } from "../../observe/observation.ts";
+import { kindOf, type Step } from "../../steps/kinds.ts";
+import { goals } from "../goals/goals.ts";
+import type { HazardContext } from "../hazards.ts";
+import type { Plan, Problem } from "../plan.ts";
+import { clientUnitsOf } from "../../../cluster-file/clients/listed-client.ts";
 
 export interface Disturbed {
   readonly member: string;

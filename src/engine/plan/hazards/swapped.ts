@@ -1,9 +1,9 @@
 /** Cluster files in which two members are mixed up, or exchanged on purpose. */
-import { readListing } from "../../observe/member-list.js";
-import { hasClusterFile } from "../../../cluster-file/connection.js";
-import type { MemberSpec } from "../../../cluster-file/spec.js";
-import type { HazardCheck } from "../hazards.js";
-import { isBehind } from "../rules/roll.js";
+import { readListing } from "../../observe/member-list.ts";
+import { hasClusterFile } from "../../../cluster-file/connection.ts";
+import type { MemberSpec } from "../../../cluster-file/spec.ts";
+import type { HazardCheck } from "../hazards.ts";
+import { isBehind } from "../rules/roll.ts";
 
 /** A member is identified by its data, and keeps the data under a new name: nothing else reports a mix-up of names. */
 export const nameHazards: HazardCheck = ({ spec, request, observation, facts }) => {

@@ -1,10 +1,10 @@
 /** Ports that a member needs and that another process holds. On one machine, that may be another member. */
-import type { Reachable } from "../../../adapters/host/host.js";
-import type { MemberSpec } from "../../../cluster-file/spec.js";
-import { reachableHost } from "../../observe/observation.js";
-import { otherClustersOn } from "../../observe/other-cluster.js";
-import type { HazardContext } from "../hazards.js";
-import { refuse, type Problem } from "../plan.js";
+import type { Reachable } from "../../../adapters/host/host.ts";
+import type { MemberSpec } from "../../../cluster-file/spec.ts";
+import { reachableHost } from "../../observe/observation.ts";
+import { otherClustersOn } from "../../observe/other-cluster.ts";
+import type { HazardContext } from "../hazards.ts";
+import { refuse, type Problem } from "../plan.ts";
 
 type Listener = Reachable["listeners"][number];
 

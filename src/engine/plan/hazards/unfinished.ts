@@ -1,12 +1,12 @@
-import { byHand, quorate } from "../../../base/errors/advice.js";
-import { adviceFor } from "../../../platforms/of-cluster.js";
-import { reachableHost } from "../../observe/observation.js";
-import { latestRestore } from "../../observe/restore-record.js";
-import type { HazardCheck } from "../hazards.js";
-import { refuse } from "../plan.js";
-import { recoveryHazards } from "./recovery.js";
-import { settingOf } from "../../observe/member-start.js";
-import { isFenced } from "../../../cluster-file/fence.js";
+import { byHand, quorate } from "../../../base/errors/advice.ts";
+import { adviceFor } from "../../../platforms/of-cluster.ts";
+import { reachableHost } from "../../observe/observation.ts";
+import { latestRestore } from "../../observe/restore-record.ts";
+import type { HazardCheck } from "../hazards.ts";
+import { refuse } from "../plan.ts";
+import { recoveryHazards } from "./recovery.ts";
+import { settingOf } from "../../observe/member-start.ts";
+import { isFenced } from "../../../cluster-file/fence.ts";
 
 /** Any other change would open fenced members to clients before their data was checked. */
 export const unfinishedHazards: HazardCheck = (context) => {

@@ -1,9 +1,9 @@
 /** A repair writes etcd's files, whose formats are known only up to one minor version. */
-import { newestKnownLine } from "../../../base/versions/known-versions.js";
-import { isUnknownVersion } from "../../../base/versions/policy.js";
-import { lineOf } from "../../../base/versions/versions.js";
-import type { HazardContext } from "../hazards.js";
-import { isRepair, type Plan, type Problem } from "../plan.js";
+import { newestKnownLine } from "../../../base/versions/known-versions.ts";
+import { isUnknownVersion } from "../../../base/versions/policy.ts";
+import { lineOf } from "../../../base/versions/versions.ts";
+import type { HazardContext } from "../hazards.ts";
+import { isRepair, type Plan, type Problem } from "../plan.ts";
 
 /** No refusal, since an outage leaves no time to wait for a release. Healing does not go on without a person. */
 export function unknownVersionHazards({ goal, request: { version } }: HazardContext, { stages }: Plan): Problem[] {

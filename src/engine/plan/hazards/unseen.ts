@@ -1,14 +1,14 @@
 /** These hazards are about what quorate cannot see of members that may well work. */
-import { again, byHand, namesText, quorate } from "../../../base/errors/advice.js";
-import { generally } from "../../../base/errors/instructions.js";
-import type { Connection } from "../../../cluster-file/connection.js";
-import { adviceFor } from "../../../platforms/of-cluster.js";
-import { tlsRefusalOf } from "../../observe/failed-request.js";
-import { isNoRoute, servingIn } from "../../observe/observation.js";
-import { isVoter } from "../../observe/quorum.js";
-import type { Step } from "../../steps/kinds.js";
-import type { HazardCheck, HazardContext } from "../hazards.js";
-import { refuse, type Plan, type Problem } from "../plan.js";
+import { again, byHand, namesText, quorate } from "../../../base/errors/advice.ts";
+import { generally } from "../../../base/errors/instructions.ts";
+import type { Connection } from "../../../cluster-file/connection.ts";
+import { adviceFor } from "../../../platforms/of-cluster.ts";
+import { tlsRefusalOf } from "../../observe/failed-request.ts";
+import { isNoRoute, servingIn } from "../../observe/observation.ts";
+import { isVoter } from "../../observe/quorum.ts";
+import type { Step } from "../../steps/kinds.ts";
+import type { HazardCheck, HazardContext } from "../hazards.ts";
+import { refuse, type Plan, type Problem } from "../plan.ts";
 
 /** Metrics that cannot be read refuse a plan that takes a serving voter away. Any other plan only gets a warning. */
 export function unreadMetricsHazards({ facts, observation }: HazardContext, plan: Plan): Problem[] {

@@ -1,9 +1,9 @@
 /** Preconditions for maintaining the database. */
-import { again, byHand, joined, quorate, repeating, withFile, withoutFile } from "../../../base/errors/advice.js";
-import { generally } from "../../../base/errors/instructions.js";
-import { specBehind, type Connection } from "../../../cluster-file/connection.js";
-import { adviceFor, usualAdvice } from "../../../platforms/of-cluster.js";
-import type { Facts, MemberFacts } from "../../observe/facts.js";
+import { again, byHand, joined, quorate, repeating, withFile, withoutFile } from "../../../base/errors/advice.ts";
+import { generally } from "../../../base/errors/instructions.ts";
+import { specBehind, type Connection } from "../../../cluster-file/connection.ts";
+import { adviceFor, usualAdvice } from "../../../platforms/of-cluster.ts";
+import type { Facts, MemberFacts } from "../../observe/facts.ts";
 import {
   canAgree,
   canRemove,
@@ -14,23 +14,23 @@ import {
   reliableQuorum,
   runningQuorum,
   without,
-} from "../../observe/quorum.js";
-import { hazardsOf } from "../../../base/versions/hazards.js";
-import { isUnreached, servingIn, type ListedObservation } from "../../observe/observation.js";
-import { memberNamed } from "../../../cluster-file/spec.js";
-import type { HazardCheck, HazardContext } from "../hazards.js";
-import { type Problem, refuse } from "../plan.js";
-import { isDowntime, isOpen, isWorthIt } from "../rules/defragment.js";
-import { fitMembers, isFit, isFull } from "../rules/reliable-members.js";
-import { isBad } from "../rules/rebuild.js";
-import { isGivenUp } from "../rules/remove-members.js";
-import { noUpkeep } from "../upkeep.js";
-import { deniedHazards } from "./auth.js";
-import { isDiskMounted } from "./data.js";
-import { nameEachMember, unseenHazards } from "./endpoints.js";
-import { placelessHazards, reachHazards } from "./reach.js";
-import { tlsOffHazards } from "./trust.js";
-import { unaskedHazards } from "./unseen.js";
+} from "../../observe/quorum.ts";
+import { hazardsOf } from "../../../base/versions/hazards.ts";
+import { isUnreached, servingIn, type ListedObservation } from "../../observe/observation.ts";
+import { memberNamed } from "../../../cluster-file/spec.ts";
+import type { HazardCheck, HazardContext } from "../hazards.ts";
+import { type Problem, refuse } from "../plan.ts";
+import { isDowntime, isOpen, isWorthIt } from "../rules/defragment.ts";
+import { fitMembers, isFit, isFull } from "../rules/reliable-members.ts";
+import { isBad } from "../rules/rebuild.ts";
+import { isGivenUp } from "../rules/remove-members.ts";
+import { noUpkeep } from "../upkeep.ts";
+import { deniedHazards } from "./auth.ts";
+import { isDiskMounted } from "./data.ts";
+import { nameEachMember, unseenHazards } from "./endpoints.ts";
+import { placelessHazards, reachHazards } from "./reach.ts";
+import { tlsOffHazards } from "./trust.ts";
+import { unaskedHazards } from "./unseen.ts";
 
 const nobodyFit = "no voter in the cluster file serves and is known to have caught up with the others";
 const nobodyAnswers = "enough voters run for a quorum, and requests to all of them time out";

@@ -1,19 +1,19 @@
 /** Where etcd's roles do not hold, a plan makes no new limited user or key, unless the cluster file accepts that. */
-import { namesText } from "../../../base/errors/advice.js";
-import { weakRolesOf } from "../../../base/versions/weak-roles.js";
-import type { AuthSpec } from "../../../cluster-file/auth-spec.js";
-import type { ListedClient } from "../../../cluster-file/clients/listed-client.js";
-import type { MemberSpec } from "../../../cluster-file/spec.js";
-import { adviceFor } from "../../../platforms/of-cluster.js";
-import { withClient } from "../../observe/clients/client-facts.js";
-import { factsAbout, type Facts } from "../../observe/facts.js";
-import { servingIn } from "../../observe/observation.js";
-import { isLive, isVoter } from "../../observe/quorum.js";
-import { joinCas } from "../../observe/trusted-cas.js";
-import { acceptsWeakRoles, soundVersion, weakRolesRemedies } from "../../observe/weak-roles.js";
-import { clientsIn } from "../clients/scene.js";
-import type { HazardContext } from "../hazards.js";
-import type { Problem } from "../plan.js";
+import { namesText } from "../../../base/errors/advice.ts";
+import { weakRolesOf } from "../../../base/versions/weak-roles.ts";
+import type { AuthSpec } from "../../../cluster-file/auth-spec.ts";
+import type { ListedClient } from "../../../cluster-file/clients/listed-client.ts";
+import type { MemberSpec } from "../../../cluster-file/spec.ts";
+import { adviceFor } from "../../../platforms/of-cluster.ts";
+import { withClient } from "../../observe/clients/client-facts.ts";
+import { factsAbout, type Facts } from "../../observe/facts.ts";
+import { servingIn } from "../../observe/observation.ts";
+import { isLive, isVoter } from "../../observe/quorum.ts";
+import { joinCas } from "../../observe/trusted-cas.ts";
+import { acceptsWeakRoles, soundVersion, weakRolesRemedies } from "../../observe/weak-roles.ts";
+import { clientsIn } from "../clients/scene.ts";
+import type { HazardContext } from "../hazards.ts";
+import type { Problem } from "../plan.ts";
 
 interface Situation extends Pick<HazardContext, "spec" | "goal" | "version" | "observation" | "facts"> {
   /** The users that quorate has created earlier. To put one back is a repair. */

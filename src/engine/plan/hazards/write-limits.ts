@@ -1,13 +1,13 @@
 /** Limits with which etcd starts and reports itself healthy, and then refuses every write. */
-import { byHand, joined, quorate } from "../../../base/errors/advice.js";
-import { settingValue } from "../../../cluster-file/flags/kinds.js";
-import type { MemberSpec } from "../../../cluster-file/spec.js";
-import { adviceFor } from "../../../platforms/of-cluster.js";
-import { flagsOfEtcd } from "../../observe/drift.js";
-import { reachableHost, servingIn } from "../../observe/observation.js";
-import type { HazardCheck, HazardContext } from "../hazards.js";
-import { refuse, type Problem } from "../plan.js";
-import { startOf } from "../../observe/member-start.js";
+import { byHand, joined, quorate } from "../../../base/errors/advice.ts";
+import { settingValue } from "../../../cluster-file/flags/kinds.ts";
+import type { MemberSpec } from "../../../cluster-file/spec.ts";
+import { adviceFor } from "../../../platforms/of-cluster.ts";
+import { flagsOfEtcd } from "../../observe/drift.ts";
+import { reachableHost, servingIn } from "../../observe/observation.ts";
+import type { HazardCheck, HazardContext } from "../hazards.ts";
+import { refuse, type Problem } from "../plan.ts";
+import { startOf } from "../../observe/member-start.ts";
 
 /** Bytes: the file of a database without keys, etcd's default quota, and the room that the next writes need. */
 const emptyDatabase = 20_480;

@@ -3,32 +3,32 @@
  * that no rule which installs something applies by accident. A goal that changes hosts and is not listed here is refused.
  * The rules and hazards of `../kubeadm` act only on the facts of a node.
  */
-import { byHand, quorate } from "../../../base/errors/advice.js";
-import type { MemberSpec } from "../../../cluster-file/spec.js";
-import { adviceFor, keptText } from "../../../platforms/of-cluster.js";
-import { factsAbout } from "../../observe/facts.js";
-import { hasSpare, onlyFault } from "../goals/drilled.js";
-import type { GoalKind } from "../goals/goal.js";
-import type { Goal } from "../goals/goals.js";
-import type { HazardCheck, HazardContext } from "../hazards.js";
-import { deniedHazards } from "../hazards/auth.js";
-import { membershipHazards, unexpectedMemberHazards } from "../hazards/membership.js";
-import { misplacedHazards } from "../hazards/misplaced.js";
-import { placelessHazards, reachEveryone, reachEveryPlace } from "../hazards/reach.js";
-import { hazardsOfDiagnosis } from "../hazards/recovery.js";
-import { continuationHazards, everyHostHazards, missingWritesHazards } from "../hazards/restore.js";
-import { oldClusterHazards } from "../hazards/restore-old.js";
-import { unfinishedHazards } from "../hazards/unfinished.js";
-import { accessHazards, rebuildHazards } from "../hazards/upkeep.js";
-import { refuse } from "../plan.js";
-import type { Rule, RuleFor } from "../request.js";
-import { join } from "../rules/add-members.js";
-import { disarmCorrupt } from "../rules/disarm.js";
-import { victimOf } from "../rules/drill.js";
-import { ofRebuilt, removeCorruptMember, setAside } from "../rules/rebuild.js";
-import { removeFormerMembers, removeLostMembers } from "../rules/remove-members.js";
-import { startRest } from "../rules/start.js";
-import { awaitApiServers } from "../kubeadm/control-plane.js";
+import { byHand, quorate } from "../../../base/errors/advice.ts";
+import type { MemberSpec } from "../../../cluster-file/spec.ts";
+import { adviceFor, keptText } from "../../../platforms/of-cluster.ts";
+import { factsAbout } from "../../observe/facts.ts";
+import { hasSpare, onlyFault } from "../goals/drilled.ts";
+import type { GoalKind } from "../goals/goal.ts";
+import type { Goal } from "../goals/goals.ts";
+import type { HazardCheck, HazardContext } from "../hazards.ts";
+import { deniedHazards } from "../hazards/auth.ts";
+import { membershipHazards, unexpectedMemberHazards } from "../hazards/membership.ts";
+import { misplacedHazards } from "../hazards/misplaced.ts";
+import { placelessHazards, reachEveryone, reachEveryPlace } from "../hazards/reach.ts";
+import { hazardsOfDiagnosis } from "../hazards/recovery.ts";
+import { continuationHazards, everyHostHazards, missingWritesHazards } from "../hazards/restore.ts";
+import { oldClusterHazards } from "../hazards/restore-old.ts";
+import { unfinishedHazards } from "../hazards/unfinished.ts";
+import { accessHazards, rebuildHazards } from "../hazards/upkeep.ts";
+import { refuse } from "../plan.ts";
+import type { Rule, RuleFor } from "../request.ts";
+import { join } from "../rules/add-members.ts";
+import { disarmCorrupt } from "../rules/disarm.ts";
+import { victimOf } from "../rules/drill.ts";
+import { ofRebuilt, removeCorruptMember, setAside } from "../rules/rebuild.ts";
+import { removeFormerMembers, removeLostMembers } from "../rules/remove-members.ts";
+import { startRest } from "../rules/start.ts";
+import { awaitApiServers } from "../kubeadm/control-plane.ts";
 import {
   apiServerHazards,
   formedHazards,
@@ -38,7 +38,7 @@ import {
   nodeReachHazards,
   replacedDataHazards,
   staleHazards,
-} from "../kubeadm/hazards.js";
+} from "../kubeadm/hazards.ts";
 import {
   correctPeerUrl,
   createDataFolders,
@@ -49,13 +49,13 @@ import {
   setGivenUpAside,
   stopOnForeignData,
   withDefinitions,
-} from "./members.js";
-import { isNewNode, newNodeHazards, registerNodes } from "../kubeadm/new-nodes.js";
-import { stopJoiningScript } from "./start-scripts.js";
-import { leavingDefinitions } from "./steps.js";
-import { recoveryRules } from "./recover.js";
-import { restoreRules, undoRules } from "./restore.js";
-import { resetNodes, unmetGoals } from "./unmet-goals.js";
+} from "./members.ts";
+import { isNewNode, newNodeHazards, registerNodes } from "../kubeadm/new-nodes.ts";
+import { stopJoiningScript } from "./start-scripts.ts";
+import { leavingDefinitions } from "./steps.ts";
+import { recoveryRules } from "./recover.ts";
+import { restoreRules, undoRules } from "./restore.ts";
+import { resetNodes, unmetGoals } from "./unmet-goals.ts";
 
 type Variant = Partial<Pick<GoalKind, "rules" | "hazards" | "preconditions" | "unmetGoals">>;
 

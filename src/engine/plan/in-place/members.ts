@@ -1,16 +1,16 @@
 /** Rules for members that their owner runs. One starts only where it is defined: a static pod needs its manifest. */
-import type { MemberSpec } from "../../../cluster-file/spec.js";
-import { factsAbout, type Facts } from "../../observe/facts.js";
-import { dataFolders } from "../../observe/question.js";
-import { answeringQuorum, canRemove } from "../../observe/quorum.js";
-import type { Step } from "../../steps/kinds.js";
-import { desiredNext } from "../goal-version.js";
-import type { PlanRequest, Rule, RuleFor } from "../request.js";
-import { mark } from "../rules/mark.js";
-import { keptOnDisk } from "../rules/move-foreign-data.js";
-import { isGivenUp } from "../rules/remove-members.js";
-import { canBeTold } from "../rules/update-addresses.js";
-import { isStopped } from "../kubeadm/control-plane.js";
+import type { MemberSpec } from "../../../cluster-file/spec.ts";
+import { factsAbout, type Facts } from "../../observe/facts.ts";
+import { dataFolders } from "../../observe/question.ts";
+import { answeringQuorum, canRemove } from "../../observe/quorum.ts";
+import type { Step } from "../../steps/kinds.ts";
+import { desiredNext } from "../goal-version.ts";
+import type { PlanRequest, Rule, RuleFor } from "../request.ts";
+import { mark } from "../rules/mark.ts";
+import { keptOnDisk } from "../rules/move-foreign-data.ts";
+import { isGivenUp } from "../rules/remove-members.ts";
+import { canBeTold } from "../rules/update-addresses.ts";
+import { isStopped } from "../kubeadm/control-plane.ts";
 
 export const hasDefinition = (now: Facts, member: MemberSpec): boolean =>
   !["absent", "unknown"].includes(factsAbout(now, member).unit);

@@ -1,6 +1,6 @@
-import { factsAbout } from "../../observe/facts.js";
-import type { Step } from "../../steps/kinds.js";
-import type { Rule } from "../request.js";
+import { factsAbout } from "../../observe/facts.ts";
+import type { Step } from "../../steps/kinds.ts";
+import type { Rule } from "../request.ts";
 
 /** The member is stopped, or its engine would start it at any time. The next case reads its data first. */
 export const ownDeniedData: Rule = ({ spec, diagnosis }, now) => ({

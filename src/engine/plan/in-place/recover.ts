@@ -1,10 +1,10 @@
 /** The rules of a recovery for members that their owner runs. */
-import { everyone } from "../../../cluster-file/spec.js";
-import { forAllMembers, leadingTo, reachable, type RecoveryRule } from "../recovery.js";
-import type { Rule } from "../request.js";
-import { join } from "../rules/add-members.js";
-import { desiredOf } from "../desired.js";
-import { checkAlone, exchangeSurvivor, stageSurvivor, startAlone, stopAll } from "../rules/recover-alone.js";
+import { everyone } from "../../../cluster-file/spec.ts";
+import { forAllMembers, leadingTo, reachable, type RecoveryRule } from "../recovery.ts";
+import type { Rule } from "../request.ts";
+import { join } from "../rules/add-members.ts";
+import { desiredOf } from "../desired.ts";
+import { checkAlone, exchangeSurvivor, stageSurvivor, startAlone, stopAll } from "../rules/recover-alone.ts";
 import {
   compareJoined,
   setOthersAside,
@@ -12,11 +12,11 @@ import {
   stopOldMembers,
   stopOnMisplacedData,
   withdraw,
-} from "../rules/recover-others.js";
-import { startRest } from "../rules/start.js";
-import { awaitApiServers, startBesideVoters, stopControlPlanes } from "../kubeadm/control-plane.js";
-import { createDataFolders, markServing, stopOnForeignData, withDefinitions } from "./members.js";
-import { ownDeniedData } from "./own-data.js";
+} from "../rules/recover-others.ts";
+import { startRest } from "../rules/start.ts";
+import { awaitApiServers, startBesideVoters, stopControlPlanes } from "../kubeadm/control-plane.ts";
+import { createDataFolders, markServing, stopOnForeignData, withDefinitions } from "./members.ts";
+import { ownDeniedData } from "./own-data.ts";
 
 const stopEveryControlPlane: RecoveryRule = ({ spec, diagnosis }, now) =>
   diagnosis?.choice && stopControlPlanes(reachable(everyone(spec), now), now);

@@ -1,21 +1,21 @@
 /** A restore in the order that Kubernetes documents: all API servers stop, all members are restored, then all start. */
-import { factsAbout } from "../../observe/facts.js";
-import type { Step } from "../../steps/kinds.js";
-import type { Rule } from "../request.js";
-import { unlessChecked, membersAt, restorationOf } from "../restoration.js";
-import { beginRestore, exchangeEverywhere, stopOld } from "../rules/restore-exchange.js";
-import { checkOpen, endRestore, noteChecked } from "../rules/restore-open.js";
-import { desiredNext } from "../goal-version.js";
-import { stageEverywhere } from "../rules/restore-stage.js";
-import { noteUndoing, returnEverywhere, stopRestored } from "../rules/restore-undo.js";
+import { factsAbout } from "../../observe/facts.ts";
+import type { Step } from "../../steps/kinds.ts";
+import type { Rule } from "../request.ts";
+import { unlessChecked, membersAt, restorationOf } from "../restoration.ts";
+import { beginRestore, exchangeEverywhere, stopOld } from "../rules/restore-exchange.ts";
+import { checkOpen, endRestore, noteChecked } from "../rules/restore-open.ts";
+import { desiredNext } from "../goal-version.ts";
+import { stageEverywhere } from "../rules/restore-stage.ts";
+import { noteUndoing, returnEverywhere, stopRestored } from "../rules/restore-undo.ts";
 import {
   awaitApiServers,
   bringBack,
   isStopped,
   startControlPlanes,
   stopControlPlanes,
-} from "../kubeadm/control-plane.js";
-import { prepareNodes, registerNodes } from "../kubeadm/new-nodes.js";
+} from "../kubeadm/control-plane.ts";
+import { prepareNodes, registerNodes } from "../kubeadm/new-nodes.ts";
 
 const stopEveryControlPlane: Rule = (request, now) =>
   membersAt(request, now, "begun").length === 0 ? undefined : stopControlPlanes(request.spec.members, now);

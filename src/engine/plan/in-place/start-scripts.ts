@@ -1,9 +1,9 @@
 /** Adapts a repair to the owner's start script, so that its result looks to the script like a restart. */
-import { updateSpoilsLearner } from "../../../base/versions/learner-update.js";
-import { factsAbout, type Facts } from "../../observe/facts.js";
-import { canAddVoter, quorum } from "../../observe/quorum.js";
-import type { Step } from "../../steps/kinds.js";
-import type { PlanRequest, Rule } from "../request.js";
+import { updateSpoilsLearner } from "../../../base/versions/learner-update.ts";
+import { factsAbout, type Facts } from "../../observe/facts.ts";
+import { canAddVoter, quorum } from "../../observe/quorum.ts";
+import type { Step } from "../../steps/kinds.ts";
+import type { PlanRequest, Rule } from "../request.ts";
 
 export const suitingScripts =
   (rule: Rule): Rule =>

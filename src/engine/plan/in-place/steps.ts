@@ -1,10 +1,10 @@
 /** Adapts the steps of the usual rules, and keeps out those that would install something or remove the owner's files. */
-import { invariant } from "../../../base/errors/errors.js";
-import { platformOfCluster } from "../../../platforms/of-cluster.js";
-import type { Facts } from "../../observe/facts.js";
-import { kindOf, type Step } from "../../steps/kinds.js";
-import type { Rule } from "../request.js";
-import { stopControlPlanes } from "../kubeadm/control-plane.js";
+import { invariant } from "../../../base/errors/errors.ts";
+import { platformOfCluster } from "../../../platforms/of-cluster.ts";
+import type { Facts } from "../../observe/facts.ts";
+import { kindOf, type Step } from "../../steps/kinds.ts";
+import type { Rule } from "../request.ts";
+import { stopControlPlanes } from "../kubeadm/control-plane.ts";
 
 /** The steps that may change a host as they are. Those that only send requests to etcd are all allowed. */
 const harmless: ReadonlySet<Step["kind"]> = new Set([

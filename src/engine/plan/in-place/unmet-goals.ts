@@ -1,13 +1,13 @@
 /** What a finished plan does not reach for members that their owner runs. */
-import { byHand, quorate } from "../../../base/errors/advice.js";
-import type { MemberSpec, Spec } from "../../../cluster-file/spec.js";
-import { adviceFor } from "../../../platforms/of-cluster.js";
-import { factsAbout } from "../../observe/facts.js";
-import { formatQuorum, reliableQuorum } from "../../observe/quorum.js";
-import type { GoalKind } from "../goals/goal.js";
-import type { Problem } from "../plan.js";
-import { mayBeRemoved } from "../rules/remove-members.js";
-import { hasDefinition } from "./members.js";
+import { byHand, quorate } from "../../../base/errors/advice.ts";
+import type { MemberSpec, Spec } from "../../../cluster-file/spec.ts";
+import { adviceFor } from "../../../platforms/of-cluster.ts";
+import { factsAbout } from "../../observe/facts.ts";
+import { formatQuorum, reliableQuorum } from "../../observe/quorum.ts";
+import type { GoalKind } from "../goals/goal.ts";
+import type { Problem } from "../plan.ts";
+import { mayBeRemoved } from "../rules/remove-members.ts";
+import { hasDefinition } from "./members.ts";
 
 const toJoin = (member: string): Problem => ({
   code: "E_NOT_JOINED",

@@ -1,16 +1,16 @@
 /** How the goals in place differ between the kinds of place: in how a member joins, and in what must hold before. */
-import { again, byHand, quorate } from "../../../base/errors/advice.js";
-import { generally } from "../../../base/errors/instructions.js";
-import { wasFound } from "../../../cluster-file/target.js";
-import { adviceFor } from "../../../platforms/of-cluster.js";
-import { reachableHost } from "../../observe/observation.js";
-import type { Step } from "../../steps/kinds.js";
-import type { GoalKind } from "../goals/goal.js";
-import type { HazardCheck } from "../hazards.js";
-import { inPlace } from "./goals.js";
-import { refuse, type Problem } from "../plan.js";
-import type { Rule } from "../request.js";
-import { suitingScripts } from "./start-scripts.js";
+import { again, byHand, quorate } from "../../../base/errors/advice.ts";
+import { generally } from "../../../base/errors/instructions.ts";
+import { wasFound } from "../../../cluster-file/target.ts";
+import { adviceFor } from "../../../platforms/of-cluster.ts";
+import { reachableHost } from "../../observe/observation.ts";
+import type { Step } from "../../steps/kinds.ts";
+import type { GoalKind } from "../goals/goal.ts";
+import type { HazardCheck } from "../hazards.ts";
+import { inPlace } from "./goals.ts";
+import { refuse, type Problem } from "../plan.ts";
+import type { Rule } from "../request.ts";
+import { suitingScripts } from "./start-scripts.ts";
 
 /** `recover` corrects the member list with the goal "running". */
 const repairs: ReadonlySet<string> = new Set(["rebuilt", "recovered", "restored", "restore-undone", "running"]);

@@ -2,10 +2,10 @@
  * Each API server uses only the member on its own node, and caches what it has read. So it stops before that member
  * gets other data, and starts when the member serves again.
  */
-import type { MemberSpec } from "../../../cluster-file/spec.js";
-import { factsAbout, type Facts } from "../../observe/facts.js";
-import { canServe } from "../../observe/quorum.js";
-import type { ProposedStage, Rule } from "../request.js";
+import type { MemberSpec } from "../../../cluster-file/spec.ts";
+import { factsAbout, type Facts } from "../../observe/facts.ts";
+import { canServe } from "../../observe/quorum.ts";
+import type { ProposedStage, Rule } from "../request.ts";
 
 export const stopControlPlanes = (members: readonly MemberSpec[], now: Facts): ProposedStage => ({
   title: "stop the control plane",

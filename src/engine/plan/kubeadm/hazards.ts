@@ -1,7 +1,7 @@
 /** What keeps quorate from stopping and starting the static pods of a node. */
 import { basename } from "node:path";
-import type { Reachable } from "../../../adapters/host/host.js";
-import type { NodeFact } from "../../../adapters/host/node.js";
+import type { Reachable } from "../../../adapters/host/host.ts";
+import type { NodeFact } from "../../../adapters/host/node.ts";
 import {
   adviceWord,
   byHand,
@@ -12,26 +12,26 @@ import {
   withBlank,
   withFile,
   withoutCluster,
-} from "../../../base/errors/advice.js";
-import { generally } from "../../../base/errors/instructions.js";
-import { remediesOf, withAdvice } from "../../../base/errors/advised.js";
-import { tidy, type MemberSpec, type Spec } from "../../../cluster-file/spec.js";
-import { wasFound } from "../../../cluster-file/target.js";
-import { ways } from "../../../platforms/kubeadm/ways.js";
-import { adviceFor } from "../../../platforms/of-cluster.js";
-import { factsAbout } from "../../observe/facts.js";
-import { hasIdsOfSettings, isFounder, mayBeFoundedAnew, replacedData } from "../../observe/founded-anew.js";
-import { reachableHost } from "../../observe/observation.js";
-import { dataInContainerStep, manifestCopies, moveOneAtATime } from "../../observe/static-pod.js";
-import type { HazardCheck, HazardContext } from "../hazards.js";
-import { dataHazards } from "../hazards/data.js";
-import { removedHazards } from "../hazards/membership.js";
-import { reachHazards } from "../hazards/reach.js";
-import { otherDataHazards } from "../hazards/restore-old.js";
-import { refuse, type Problem } from "../plan.js";
-import { isGivenUp } from "../rules/remove-members.js";
-import { staleMember } from "../in-place/unmet-goals.js";
-import { startOf } from "../../observe/member-start.js";
+} from "../../../base/errors/advice.ts";
+import { generally } from "../../../base/errors/instructions.ts";
+import { remediesOf, withAdvice } from "../../../base/errors/advised.ts";
+import { tidy, type MemberSpec, type Spec } from "../../../cluster-file/spec.ts";
+import { wasFound } from "../../../cluster-file/target.ts";
+import { ways } from "../../../platforms/kubeadm/ways.ts";
+import { adviceFor } from "../../../platforms/of-cluster.ts";
+import { factsAbout } from "../../observe/facts.ts";
+import { hasIdsOfSettings, isFounder, mayBeFoundedAnew, replacedData } from "../../observe/founded-anew.ts";
+import { reachableHost } from "../../observe/observation.ts";
+import { dataInContainerStep, manifestCopies, moveOneAtATime } from "../../observe/static-pod.ts";
+import type { HazardCheck, HazardContext } from "../hazards.ts";
+import { dataHazards } from "../hazards/data.ts";
+import { removedHazards } from "../hazards/membership.ts";
+import { reachHazards } from "../hazards/reach.ts";
+import { otherDataHazards } from "../hazards/restore-old.ts";
+import { refuse, type Problem } from "../plan.ts";
+import { isGivenUp } from "../rules/remove-members.ts";
+import { staleMember } from "../in-place/unmet-goals.ts";
+import { startOf } from "../../observe/member-start.ts";
 
 interface Node {
   readonly member: MemberSpec;

@@ -1,10 +1,10 @@
 /** A restore makes nodes of hosts that have no manifest, from the files of a backup. */
-import type { MemberSpec } from "../../../cluster-file/spec.js";
-import { factsAbout } from "../../observe/facts.js";
-import { newNodeFolder } from "../../observe/new-node.js";
-import type { Step } from "../../steps/kinds.js";
-import type { HazardCheck } from "../hazards.js";
-import type { PlanRequest, Rule } from "../request.js";
+import type { MemberSpec } from "../../../cluster-file/spec.ts";
+import { factsAbout } from "../../observe/facts.ts";
+import { newNodeFolder } from "../../observe/new-node.ts";
+import type { Step } from "../../steps/kinds.ts";
+import type { HazardCheck } from "../hazards.ts";
+import type { PlanRequest, Rule } from "../request.ts";
 
 export const isNewNode = ({ restoration }: PlanRequest, { name }: MemberSpec): boolean =>
   restoration?.newNodes?.members.includes(name) === true;

@@ -1,9 +1,9 @@
-import { factsAbout, type Facts } from "../../observe/facts.js";
-import { answeringQuorum } from "../../observe/quorum.js";
-import type { MemberSpec } from "../../../cluster-file/spec.js";
-import { joiningText } from "../bootstrap.js";
-import type { RuleFor } from "../request.js";
-import { desiredNext } from "../goal-version.js";
+import { factsAbout, type Facts } from "../../observe/facts.ts";
+import { answeringQuorum } from "../../observe/quorum.ts";
+import type { MemberSpec } from "../../../cluster-file/spec.ts";
+import { joiningText } from "../bootstrap.ts";
+import type { RuleFor } from "../request.ts";
+import { desiredNext } from "../goal-version.ts";
 
 /**
  * Members are added one at a time, as learners, and promoted when they have caught up. So the quorum never grows before

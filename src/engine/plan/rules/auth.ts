@@ -1,11 +1,11 @@
 /** Users and roles. root comes first, so that quorate is not locked out; authentication is enabled last. */
-import type { AuthFacts, Facts } from "../../observe/facts.js";
-import { equal, factsAbout } from "../../observe/facts.js";
-import { isVoter, runningQuorum } from "../../observe/quorum.js";
-import type { AuthSpec } from "../../../cluster-file/auth-spec.js";
-import type { Step } from "../../steps/kinds.js";
-import type { PutUser } from "../../steps/put-user.js";
-import type { Rule, ProposedStage, PlanRequest } from "../request.js";
+import type { AuthFacts, Facts } from "../../observe/facts.ts";
+import { equal, factsAbout } from "../../observe/facts.ts";
+import { isVoter, runningQuorum } from "../../observe/quorum.ts";
+import type { AuthSpec } from "../../../cluster-file/auth-spec.ts";
+import type { Step } from "../../steps/kinds.ts";
+import type { PutUser } from "../../steps/put-user.ts";
+import type { Rule, ProposedStage, PlanRequest } from "../request.ts";
 
 type At = { readonly member: string };
 

@@ -1,11 +1,11 @@
 /** The steps of a CA change besides new files and restarts. */
-import { joinCas } from "../../observe/trusted-cas.js";
-import type { Listener } from "../../../adapters/pki/authority.js";
-import type { ProveTrust } from "../../steps/prove-trust.js";
-import { isComplete } from "../goal-version.js";
-import { isDropped, phaseOf } from "../trust-phase.js";
-import type { Rule, PlanRequest } from "../request.js";
-import { firstOf } from "./reliable-members.js";
+import { joinCas } from "../../observe/trusted-cas.ts";
+import type { Listener } from "../../../adapters/pki/authority.ts";
+import type { ProveTrust } from "../../steps/prove-trust.ts";
+import { isComplete } from "../goal-version.ts";
+import { isDropped, phaseOf } from "../trust-phase.ts";
+import type { Rule, PlanRequest } from "../request.ts";
+import { firstOf } from "./reliable-members.ts";
 
 /** Check all listeners and connections before anything depends on the new CA, and before the old one is dropped. */
 export const proveTrust: Rule = (request, now) => {

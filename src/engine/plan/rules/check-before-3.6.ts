@@ -1,10 +1,10 @@
 /** Checks before the first member starts 3.6, which reads the members from the v3 store, as no earlier line does. */
-import { factsAbout, type Facts } from "../../observe/facts.js";
-import { releasePath } from "../../observe/question.js";
-import { lineOf } from "../../../base/versions/versions.js";
-import { floorOf, goalOf, nextHop, runningVersions, isComplete } from "../goal-version.js";
-import type { Rule, PlanRequest } from "../request.js";
-import { firstOf } from "./reliable-members.js";
+import { factsAbout, type Facts } from "../../observe/facts.ts";
+import { releasePath } from "../../observe/question.ts";
+import { lineOf } from "../../../base/versions/versions.ts";
+import { floorOf, goalOf, nextHop, runningVersions, isComplete } from "../goal-version.ts";
+import type { Rule, PlanRequest } from "../request.ts";
+import { firstOf } from "./reliable-members.ts";
 
 const [before, line] = ["3.5", "3.6"];
 

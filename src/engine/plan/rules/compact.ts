@@ -1,7 +1,7 @@
-import type { Connection } from "../../../cluster-file/connection.js";
-import { noUpkeep } from "../upkeep.js";
-import type { Rule } from "../request.js";
-import { fitMembers, isFit, isFull } from "./reliable-members.js";
+import type { Connection } from "../../../cluster-file/connection.ts";
+import { noUpkeep } from "../upkeep.ts";
+import type { Rule } from "../request.ts";
+import { fitMembers, isFit, isFull } from "./reliable-members.ts";
 
 /** One request compacts the history of all members: it is an entry in their common log. */
 export const compact: Rule<Connection> = ({ spec, upkeep = noUpkeep }, now) => {

@@ -1,10 +1,10 @@
-import type { Connection, MemberEndpoint } from "../../../cluster-file/connection.js";
-import type { Facts } from "../../observe/facts.js";
-import { isVoter, quorum } from "../../observe/quorum.js";
-import { everyone } from "../../../cluster-file/spec.js";
-import { noUpkeep } from "../upkeep.js";
-import type { Rule, ProposedStage, PlanRequest } from "../request.js";
-import { isFull, transferFirst, leaderLast } from "./reliable-members.js";
+import type { Connection, MemberEndpoint } from "../../../cluster-file/connection.ts";
+import type { Facts } from "../../observe/facts.ts";
+import { isVoter, quorum } from "../../observe/quorum.ts";
+import { everyone } from "../../../cluster-file/spec.ts";
+import { noUpkeep } from "../upkeep.ts";
+import type { Rule, ProposedStage, PlanRequest } from "../request.ts";
+import { isFull, transferFirst, leaderLast } from "./reliable-members.ts";
 
 /** Defragments the members with enough free space to be worth a pause, or all members with `--force`. */
 export const defragment: Rule<Connection> = (request, now) =>

@@ -1,10 +1,10 @@
-import type { Connection } from "../../../cluster-file/connection.js";
-import type { Facts } from "../../observe/facts.js";
-import { isVoter } from "../../observe/quorum.js";
-import type { DisarmAlarm } from "../../steps/disarm-alarm.js";
-import { noUpkeep } from "../upkeep.js";
-import type { Rule, ProposedStage, PlanRequest } from "../request.js";
-import { isFit } from "./reliable-members.js";
+import type { Connection } from "../../../cluster-file/connection.ts";
+import type { Facts } from "../../observe/facts.ts";
+import { isVoter } from "../../observe/quorum.ts";
+import type { DisarmAlarm } from "../../steps/disarm-alarm.ts";
+import { noUpkeep } from "../upkeep.ts";
+import type { Rule, ProposedStage, PlanRequest } from "../request.ts";
+import { isFit } from "./reliable-members.ts";
 
 /** Last, when every file has room: an alarm that is disarmed too early returns with the next write. */
 export const disarmSpace: Rule<Connection> = (request, now) => disarm(request, now, "NOSPACE");

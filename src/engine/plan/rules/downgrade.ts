@@ -1,9 +1,9 @@
-import { factsAbout } from "../../observe/facts.js";
-import { canSpare } from "../../observe/quorum.js";
-import { isDone } from "../../steps/kinds.js";
-import { floorOf, nextHop, runningVersions, isComplete } from "../goal-version.js";
-import { compareVersions, lineOf } from "../../../base/versions/versions.js";
-import type { Rule } from "../request.js";
+import { factsAbout } from "../../observe/facts.ts";
+import { canSpare } from "../../observe/quorum.ts";
+import { isDone } from "../../steps/kinds.ts";
+import { floorOf, nextHop, runningVersions, isComplete } from "../goal-version.ts";
+import { compareVersions, lineOf } from "../../../base/versions/versions.ts";
+import type { Rule } from "../request.ts";
 
 /**
  * An older line can read the data of a newer one only after the downgrade has been enabled in etcd (website

@@ -1,13 +1,13 @@
-import type { Disturbance, PeerAddress, PeerTraffic } from "../../../adapters/host/host.js";
-import { addressIn, isAnyAddress } from "../../../cluster-file/any-address.js";
-import { electionMsIn, isCut, isLoss, roleFor, type Fault } from "../../../cluster-file/drill.js";
-import type { MemberSpec, Spec } from "../../../cluster-file/spec.js";
-import { factsAbout, type Facts } from "../../observe/facts.js";
-import { isVoter } from "../../observe/quorum.js";
-import { lastingSeconds } from "../../steps/fault.js";
-import type { PlanRequest, ProposedStage, Rule } from "../request.js";
-import { keptOnDisk } from "./move-foreign-data.js";
-import { leads } from "./reliable-members.js";
+import type { Disturbance, PeerAddress, PeerTraffic } from "../../../adapters/host/host.ts";
+import { addressIn, isAnyAddress } from "../../../cluster-file/any-address.ts";
+import { electionMsIn, isCut, isLoss, roleFor, type Fault } from "../../../cluster-file/drill.ts";
+import type { MemberSpec, Spec } from "../../../cluster-file/spec.ts";
+import { factsAbout, type Facts } from "../../observe/facts.ts";
+import { isVoter } from "../../observe/quorum.ts";
+import { lastingSeconds } from "../../steps/fault.ts";
+import type { PlanRequest, ProposedStage, Rule } from "../request.ts";
+import { keptOnDisk } from "./move-foreign-data.ts";
+import { leads } from "./reliable-members.ts";
 
 /** The followers, from the one after the leader in the cluster file on, so that drills reach every member. */
 function followersOf({ spec: { members } }: PlanRequest, now: Facts): MemberSpec[] {

@@ -1,6 +1,6 @@
-import { factsAbout } from "../../observe/facts.js";
-import { stateOwnerOf } from "../desired.js";
-import type { Rule } from "../request.js";
+import { factsAbout } from "../../observe/facts.ts";
+import { stateOwnerOf } from "../desired.ts";
+import type { Rule } from "../request.ts";
 
 /** Once the members serve, every host gets the member marker, which names the disk that the data is on. */
 export const mark: Rule = ({ spec, clusterId }, now) => {

@@ -1,15 +1,15 @@
 /** An edit of `paths.data`, `paths.wal` or `service.user`. Only `quorate up` carries it out. */
-import { supervisorOf } from "../../../adapters/host/places/supervisors.js";
-import type { MemberSpec } from "../../../cluster-file/spec.js";
-import { layoutInFile } from "../../observe/data-layout.js";
-import { factsAbout, type Facts, type MemberFacts } from "../../observe/facts.js";
-import { lacksStartableData } from "../../observe/not-moved-yet.js";
-import { dataFolders, trustRoot } from "../../observe/question.js";
-import { inPlaceOf } from "../../steps/install-unit.js";
-import type { MoveData } from "../../steps/move-data.js";
-import type { Relocation } from "../../steps/relocation.js";
-import { desiredNext } from "../goal-version.js";
-import type { PlanRequest, Rule } from "../request.js";
+import { supervisorOf } from "../../../adapters/host/places/supervisors.ts";
+import type { MemberSpec } from "../../../cluster-file/spec.ts";
+import { layoutInFile } from "../../observe/data-layout.ts";
+import { factsAbout, type Facts, type MemberFacts } from "../../observe/facts.ts";
+import { lacksStartableData } from "../../observe/not-moved-yet.ts";
+import { dataFolders, trustRoot } from "../../observe/question.ts";
+import { inPlaceOf } from "../../steps/install-unit.ts";
+import type { MoveData } from "../../steps/move-data.ts";
+import type { Relocation } from "../../steps/relocation.ts";
+import { desiredNext } from "../goal-version.ts";
+import type { PlanRequest, Rule } from "../request.ts";
 
 /** The members that do not run get their data in place together, before any of them starts. `roll` does the others. */
 export const moveStoppedData: Rule = (request, now) => {

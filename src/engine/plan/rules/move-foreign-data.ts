@@ -1,10 +1,10 @@
-import { factsAbout, type Facts } from "../../observe/facts.js";
-import { logFolder } from "../../../data/salvage/folders.js";
-import { dataFolders } from "../../observe/question.js";
-import { movesWithData } from "../../observe/restore-folders.js";
-import type { MemberSpec } from "../../../cluster-file/spec.js";
-import type { Rule } from "../request.js";
-import { givesUpCopy } from "./move-data.js";
+import { factsAbout, type Facts } from "../../observe/facts.ts";
+import { logFolder } from "../../../data/salvage/folders.ts";
+import { dataFolders } from "../../observe/question.ts";
+import { movesWithData } from "../../observe/restore-folders.ts";
+import type { MemberSpec } from "../../../cluster-file/spec.ts";
+import type { Rule } from "../request.ts";
+import { givesUpCopy } from "./move-data.ts";
 
 type Move = Record<"path" | "to", string>;
 

@@ -1,19 +1,19 @@
-import { factsAbout, type Facts, type MemberFacts } from "../../observe/facts.js";
-import { isWithin, walOf } from "../../observe/data-layout.js";
-import { currentLink, dataFolders, releasePath } from "../../observe/question.js";
-import type { MemberSpec } from "../../../cluster-file/spec.js";
-import { inPlaceOf } from "../../steps/install-unit.js";
-import type { Step } from "../../steps/kinds.js";
-import type { Relocation } from "../../steps/relocation.js";
-import type { OwnedPath } from "../../../adapters/host/host.js";
-import type { Desired } from "../desired.js";
-import { digestOf } from "../../../base/files/digest.js";
-import type { Rule, PlanRequest } from "../request.js";
-import { desiredNext } from "../goal-version.js";
-import { relocationOf } from "./move-data.js";
-import { isBehind } from "./roll.js";
-import { sharedFileSteps } from "./shared-files.js";
-import { caSteps, trustSteps } from "./trust.js";
+import { factsAbout, type Facts, type MemberFacts } from "../../observe/facts.ts";
+import { isWithin, walOf } from "../../observe/data-layout.ts";
+import { currentLink, dataFolders, releasePath } from "../../observe/question.ts";
+import type { MemberSpec } from "../../../cluster-file/spec.ts";
+import { inPlaceOf } from "../../steps/install-unit.ts";
+import type { Step } from "../../steps/kinds.ts";
+import type { Relocation } from "../../steps/relocation.ts";
+import type { OwnedPath } from "../../../adapters/host/host.ts";
+import type { Desired } from "../desired.ts";
+import { digestOf } from "../../../base/files/digest.ts";
+import type { Rule, PlanRequest } from "../request.ts";
+import { desiredNext } from "../goal-version.ts";
+import { relocationOf } from "./move-data.ts";
+import { isBehind } from "./roll.ts";
+import { sharedFileSteps } from "./shared-files.ts";
+import { caSteps, trustSteps } from "./trust.ts";
 
 /**
  * New files are installed on all hosts in parallel, since they do not affect a running member. The unit of a member

@@ -1,9 +1,9 @@
-import { factsAbout, type Facts, type MemberFacts } from "../../observe/facts.js";
-import type { MemberSpec } from "../../../cluster-file/spec.js";
-import type { Rule, RuleFor, PlanRequest } from "../request.js";
-import { keptOnDisk } from "./move-foreign-data.js";
-import { transferFirst } from "./reliable-members.js";
-import { isGivenUp } from "./remove-members.js";
+import { factsAbout, type Facts, type MemberFacts } from "../../observe/facts.ts";
+import type { MemberSpec } from "../../../cluster-file/spec.ts";
+import type { Rule, RuleFor, PlanRequest } from "../request.ts";
+import { keptOnDisk } from "./move-foreign-data.ts";
+import { transferFirst } from "./reliable-members.ts";
+import { isGivenUp } from "./remove-members.ts";
 
 /**
  * A member with wrong or broken data is removed from the member list before its data is touched, and added again as a

@@ -1,21 +1,21 @@
 /** The first part of a recovery: the new data is made and tried, all members stop, and the survivor serves alone. */
-import { digestOf } from "../../../base/files/digest.js";
-import { everyone, type MemberSpec } from "../../../cluster-file/spec.js";
-import { factsAbout, withMember, type Facts } from "../../observe/facts.js";
-import { highest } from "../../observe/observation.js";
-import { bootstrapPath } from "../../observe/question.js";
-import { isFenced, removedBy } from "../../observe/recovery-record.js";
-import { stagedPath } from "../../observe/restore-record.js";
-import { logFolder } from "../../../data/salvage/folders.js";
-import type { Step } from "../../steps/kinds.js";
-import { stateOwnerOf, type desiredOf } from "../desired.js";
-import { noting, reachable, type RecoveryRule } from "../recovery.js";
-import type { PlanRequest, Rule } from "../request.js";
-import { forUncheckedStart } from "../restoration.js";
-import { prepare } from "./prepare.js";
-import { runAs } from "./restore-open.js";
-import { supervisorOf } from "../../../adapters/host/places/supervisors.js";
-import { stopsOfLeftAlone } from "./stop.js";
+import { digestOf } from "../../../base/files/digest.ts";
+import { everyone, type MemberSpec } from "../../../cluster-file/spec.ts";
+import { factsAbout, withMember, type Facts } from "../../observe/facts.ts";
+import { highest } from "../../observe/observation.ts";
+import { bootstrapPath } from "../../observe/question.ts";
+import { isFenced, removedBy } from "../../observe/recovery-record.ts";
+import { stagedPath } from "../../observe/restore-record.ts";
+import { logFolder } from "../../../data/salvage/folders.ts";
+import type { Step } from "../../steps/kinds.ts";
+import { stateOwnerOf, type desiredOf } from "../desired.ts";
+import { noting, reachable, type RecoveryRule } from "../recovery.ts";
+import type { PlanRequest, Rule } from "../request.ts";
+import { forUncheckedStart } from "../restoration.ts";
+import { prepare } from "./prepare.ts";
+import { runAs } from "./restore-open.ts";
+import { supervisorOf } from "../../../adapters/host/places/supervisors.ts";
+import { stopsOfLeftAlone } from "./stop.ts";
 
 /** Steps for those of the members that run, or that a reboot would start. */
 export function disabling({ spec }: PlanRequest, now: Facts, members: readonly MemberSpec[]): Step[] {

@@ -1,15 +1,15 @@
 /** The second part of a recovery, and the cases in which members only have to be started or stopped. */
-import { everyone, type MemberSpec } from "../../../cluster-file/spec.js";
-import { factsAbout, type Facts } from "../../observe/facts.js";
-import { isFenced } from "../../observe/recovery-record.js";
-import type { Step } from "../../steps/kinds.js";
-import { noting, reachable, type RecoveryRule } from "../recovery.js";
-import type { PlanRequest, Rule } from "../request.js";
-import { keptOnDisk } from "./move-foreign-data.js";
-import { disabling } from "./recover-alone.js";
-import { runAs } from "./restore-open.js";
-import { crampedLast } from "./start.js";
-import { prepare } from "./prepare.js";
+import { everyone, type MemberSpec } from "../../../cluster-file/spec.ts";
+import { factsAbout, type Facts } from "../../observe/facts.ts";
+import { isFenced } from "../../observe/recovery-record.ts";
+import type { Step } from "../../steps/kinds.ts";
+import { noting, reachable, type RecoveryRule } from "../recovery.ts";
+import type { PlanRequest, Rule } from "../request.ts";
+import { keptOnDisk } from "./move-foreign-data.ts";
+import { disabling } from "./recover-alone.ts";
+import { runAs } from "./restore-open.ts";
+import { crampedLast } from "./start.ts";
+import { prepare } from "./prepare.ts";
 
 /** Only after the cluster of one is checked, so that another survivor can be chosen until then. */
 export const setOthersAside: Rule = (request, now) => {

@@ -1,9 +1,9 @@
 /** Members that can carry out requests and take over leadership. */
-import type { Connection, MemberEndpoint } from "../../../cluster-file/connection.js";
-import type { Facts } from "../../observe/facts.js";
-import { isHealthy, isVoter } from "../../observe/quorum.js";
-import type { Spec } from "../../../cluster-file/spec.js";
-import type { ProposedStage } from "../request.js";
+import type { Connection, MemberEndpoint } from "../../../cluster-file/connection.ts";
+import type { Facts } from "../../observe/facts.ts";
+import { isHealthy, isVoter } from "../../observe/quorum.ts";
+import type { Spec } from "../../../cluster-file/spec.ts";
+import type { ProposedStage } from "../request.ts";
 
 /** A voter that serves, has caught up and is connected with the others. */
 export function isFit(now: Facts, name: string): boolean {

@@ -3,16 +3,16 @@
  * matters, since removing a member can lower the quorum, and adding one can raise it. An unexpected member is removed
  * only when the operator names it, or when it has never started.
  */
-import { factsAbout, type Facts, type MemberFacts } from "../../observe/facts.js";
-import { trustRoot } from "../../observe/question.js";
-import { answeringQuorum, canRemove, isLive, isVoter, without } from "../../observe/quorum.js";
-import { homeOf } from "../../../cluster-file/former-members.js";
-import type { Rule, ProposedStage, PlanRequest } from "../request.js";
-import { renamed } from "./move-foreign-data.js";
-import { transferFirst } from "./reliable-members.js";
+import { factsAbout, type Facts, type MemberFacts } from "../../observe/facts.ts";
+import { trustRoot } from "../../observe/question.ts";
+import { answeringQuorum, canRemove, isLive, isVoter, without } from "../../observe/quorum.ts";
+import { homeOf } from "../../../cluster-file/former-members.ts";
+import type { Rule, ProposedStage, PlanRequest } from "../request.ts";
+import { renamed } from "./move-foreign-data.ts";
+import { transferFirst } from "./reliable-members.ts";
 import { join } from "node:path";
-import { clientUnitsOf } from "../../../cluster-file/clients/listed-client.js";
-import { stopsOfLeftAlone } from "./stop.js";
+import { clientUnitsOf } from "../../../cluster-file/clients/listed-client.ts";
+import { stopsOfLeftAlone } from "./stop.ts";
 
 /**
  * A member that will not return raises the quorum without contributing to it, so it is removed first. A desired member

@@ -2,14 +2,14 @@
  * etcd reads its certificates at each handshake, so new ones take effect at once. Members that serve get them one at a
  * time, and the executor tries a handshake with each before the next one follows.
  */
-import type { MemberSpec } from "../../../cluster-file/spec.js";
-import { factsAbout, type Facts, type MemberFacts } from "../../observe/facts.js";
-import { replacesCertificates, type Step } from "../../steps/kinds.js";
-import type { PlanRequest, ProposedStage, Rule } from "../request.js";
-import { prepare } from "./prepare.js";
-import { leaderLast } from "./reliable-members.js";
-import { isBehind } from "./roll.js";
-import { caSteps } from "./trust.js";
+import type { MemberSpec } from "../../../cluster-file/spec.ts";
+import { factsAbout, type Facts, type MemberFacts } from "../../observe/facts.ts";
+import { replacesCertificates, type Step } from "../../steps/kinds.ts";
+import type { PlanRequest, ProposedStage, Rule } from "../request.ts";
+import { prepare } from "./prepare.ts";
+import { leaderLast } from "./reliable-members.ts";
+import { isBehind } from "./roll.ts";
+import { caSteps } from "./trust.ts";
 
 /** Prepares the hosts of a cluster that is to go on serving. */
 export const prepareInTurn: Rule = (request, now) => {

@@ -2,11 +2,11 @@
  * An expired CA is replaced without phases: members that trust only that CA accept no new connection any more. There is
  * no quorum to protect, so the next CA signs at once, and the members stop together.
  */
-import { factsAbout, type Facts } from "../../observe/facts.js";
-import { includesAll, loadedCas } from "../../observe/trusted-cas.js";
-import type { MemberSpec } from "../../../cluster-file/spec.js";
-import type { PlanRequest, Rule } from "../request.js";
-import { replacesExpiredCa } from "../trust-phase.js";
+import { factsAbout, type Facts } from "../../observe/facts.ts";
+import { includesAll, loadedCas } from "../../observe/trusted-cas.ts";
+import type { MemberSpec } from "../../../cluster-file/spec.ts";
+import type { PlanRequest, Rule } from "../request.ts";
+import { replacesExpiredCa } from "../trust-phase.ts";
 
 /** Members that run, and have not loaded the CA that replaces an expired one. */
 export function strandedMembers(request: PlanRequest, now: Facts): readonly MemberSpec[] {

@@ -1,17 +1,17 @@
 /** The second part of a restore: the old members stop, and the new data takes the place of theirs. */
 import { join } from "node:path";
-import { everyone, memberNamed, type MemberSpec } from "../../../cluster-file/spec.js";
-import { factsAbout, withMember } from "../../observe/facts.js";
-import { bootstrapPath, keptUnitPath } from "../../observe/question.js";
-import { inPlaceOf } from "../../steps/install-unit.js";
-import type { Step } from "../../steps/kinds.js";
-import { desiredOf } from "../desired.js";
-import type { Rule } from "../request.js";
-import { behindFence, forUncheckedStart, membersAt, recordFile, restorationOf } from "../restoration.js";
-import { retire } from "./remove-members.js";
-import { preparations } from "./restore-stage.js";
-import { supervisorOf } from "../../../adapters/host/places/supervisors.js";
-import { stopsOfLeftAlone } from "./stop.js";
+import { everyone, memberNamed, type MemberSpec } from "../../../cluster-file/spec.ts";
+import { factsAbout, withMember } from "../../observe/facts.ts";
+import { bootstrapPath, keptUnitPath } from "../../observe/question.ts";
+import { inPlaceOf } from "../../steps/install-unit.ts";
+import type { Step } from "../../steps/kinds.ts";
+import { desiredOf } from "../desired.ts";
+import type { Rule } from "../request.ts";
+import { behindFence, forUncheckedStart, membersAt, recordFile, restorationOf } from "../restoration.ts";
+import { retire } from "./remove-members.ts";
+import { preparations } from "./restore-stage.ts";
+import { supervisorOf } from "../../../adapters/host/places/supervisors.ts";
+import { stopsOfLeftAlone } from "./stop.ts";
 
 export const beginRestore: Rule = (request, now) => ({
   title: "begin: from here on, the restore has to be finished or undone",

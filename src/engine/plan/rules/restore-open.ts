@@ -1,11 +1,11 @@
 /** The last part of a restore: the members start and are checked. Behind the fence, they start again for clients. */
-import { memberNamed, type MemberSpec, type Spec } from "../../../cluster-file/spec.js";
-import { digestOf } from "../../../base/files/digest.js";
-import { factsAbout, type Facts } from "../../observe/facts.js";
-import { keptPath, stagedPath } from "../../observe/restore-record.js";
-import type { Step } from "../../steps/kinds.js";
-import { desiredOf } from "../desired.js";
-import type { PlanRequest, Rule } from "../request.js";
+import { memberNamed, type MemberSpec, type Spec } from "../../../cluster-file/spec.ts";
+import { digestOf } from "../../../base/files/digest.ts";
+import { factsAbout, type Facts } from "../../observe/facts.ts";
+import { keptPath, stagedPath } from "../../observe/restore-record.ts";
+import type { Step } from "../../steps/kinds.ts";
+import { desiredOf } from "../desired.ts";
+import type { PlanRequest, Rule } from "../request.ts";
 import {
   behindFence,
   forUncheckedStart,
@@ -14,7 +14,7 @@ import {
   restorationOf,
   startCheck,
   withoutStartCheck,
-} from "../restoration.js";
+} from "../restoration.ts";
 
 /**
  * Stops those of the members that do not run as this spec says, and then starts them.

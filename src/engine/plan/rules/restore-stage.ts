@@ -1,15 +1,15 @@
 /** The first part of a restore: every host gets the new data, while the old cluster is left alone. */
-import { memberNamed } from "../../../cluster-file/spec.js";
-import { factsAbout, type Facts } from "../../observe/facts.js";
-import { dataFolders } from "../../observe/question.js";
-import { stagedPath } from "../../observe/restore-record.js";
-import type { Step } from "../../steps/kinds.js";
-import type { PrepareHost } from "../../steps/prepare-host.js";
-import { stateOwnerOf } from "../desired.js";
-import type { PlanRequest, Rule } from "../request.js";
-import { membersAt, restorationOf } from "../restoration.js";
-import { prepare } from "./prepare.js";
-import { quorumOf } from "../../observe/quorum.js";
+import { memberNamed } from "../../../cluster-file/spec.ts";
+import { factsAbout, type Facts } from "../../observe/facts.ts";
+import { dataFolders } from "../../observe/question.ts";
+import { stagedPath } from "../../observe/restore-record.ts";
+import type { Step } from "../../steps/kinds.ts";
+import type { PrepareHost } from "../../steps/prepare-host.ts";
+import { stateOwnerOf } from "../desired.ts";
+import type { PlanRequest, Rule } from "../request.ts";
+import { membersAt, restorationOf } from "../restoration.ts";
+import { prepare } from "./prepare.ts";
+import { quorumOf } from "../../observe/quorum.ts";
 
 /** What `up` would install for new members: there is no upgrade path from the version that the old ones run. */
 export function preparations(request: PlanRequest, now: Facts): readonly Step[] {

@@ -1,17 +1,17 @@
 /** Before a restore stops a member, every host shows that it can run the new one. */
 import { join } from "node:path";
-import type { Endpoint, MemberSpec, Spec } from "../../../cluster-file/spec.js";
-import { throwAwayUnit } from "../../../cluster-file/throw-away-unit.js";
-import { factsAbout, type Facts } from "../../observe/facts.js";
-import { peersOf } from "../../observe/peer-routes.js";
-import { liveSet, trustPaths, trustRoot } from "../../observe/question.js";
-import type { Step } from "../../steps/kinds.js";
-import type { TrustStep, TryHost } from "../../steps/try-host.js";
-import { desiredOf } from "../desired.js";
-import type { PlanRequest, Rule } from "../request.js";
-import { membersAt, restorationOf } from "../restoration.js";
-import { preparations } from "./restore-stage.js";
-import { supervisorOf } from "../../../adapters/host/places/supervisors.js";
+import type { Endpoint, MemberSpec, Spec } from "../../../cluster-file/spec.ts";
+import { throwAwayUnit } from "../../../cluster-file/throw-away-unit.ts";
+import { factsAbout, type Facts } from "../../observe/facts.ts";
+import { peersOf } from "../../observe/peer-routes.ts";
+import { liveSet, trustPaths, trustRoot } from "../../observe/question.ts";
+import type { Step } from "../../steps/kinds.ts";
+import type { TrustStep, TryHost } from "../../steps/try-host.ts";
+import { desiredOf } from "../desired.ts";
+import type { PlanRequest, Rule } from "../request.ts";
+import { membersAt, restorationOf } from "../restoration.ts";
+import { preparations } from "./restore-stage.ts";
+import { supervisorOf } from "../../../adapters/host/places/supervisors.ts";
 
 export const tryHosts: Rule = (request, now) => {
   const { snapshot, skipHostChecks } = restorationOf(request);

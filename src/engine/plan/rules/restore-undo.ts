@@ -1,10 +1,10 @@
 /** Undoing a restore: no restored member runs any more when the first old one starts. */
-import type { MemberSpec } from "../../../cluster-file/spec.js";
-import { factsAbout, type Facts } from "../../observe/facts.js";
-import type { PlanRequest, Rule } from "../request.js";
-import { recordFile, restorationOf, type Undoing } from "../restoration.js";
-import { quickStop } from "./restore-exchange.js";
-import { supervisorOf } from "../../../adapters/host/places/supervisors.js";
+import type { MemberSpec } from "../../../cluster-file/spec.ts";
+import { factsAbout, type Facts } from "../../observe/facts.ts";
+import type { PlanRequest, Rule } from "../request.ts";
+import { recordFile, restorationOf, type Undoing } from "../restoration.ts";
+import { quickStop } from "./restore-exchange.ts";
+import { supervisorOf } from "../../../adapters/host/places/supervisors.ts";
 
 /** The members on whose hosts the restore is not undone yet. */
 const pending = (request: PlanRequest, now: Facts): (Undoing & { readonly member: MemberSpec })[] =>

@@ -1,9 +1,9 @@
 /** The CRL on every host. */
-import type { MemberFacts } from "../../observe/facts.js";
-import { trustPaths, trustRoot } from "../../observe/question.js";
-import type { MemberSpec, Spec } from "../../../cluster-file/spec.js";
-import type { Step } from "../../steps/kinds.js";
-import type { Rule, PlanRequest } from "../request.js";
+import type { MemberFacts } from "../../observe/facts.ts";
+import { trustPaths, trustRoot } from "../../observe/question.ts";
+import type { MemberSpec, Spec } from "../../../cluster-file/spec.ts";
+import type { Step } from "../../steps/kinds.ts";
+import type { Rule, PlanRequest } from "../request.ts";
 
 /**
  * The first CRL is installed before any unit names it: with a flag whose file is absent, etcd rejects every client. No

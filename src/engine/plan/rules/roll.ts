@@ -1,15 +1,15 @@
-import { factsAbout, type Facts, type MemberFacts } from "../../observe/facts.js";
-import { drifted } from "../../observe/drift.js";
-import { canSpare, isHealthy, isVoter, without } from "../../observe/quorum.js";
-import { keptUnitPath } from "../../observe/question.js";
-import type { MemberSpec, Spec } from "../../../cluster-file/spec.js";
-import { inPlaceOf } from "../../steps/install-unit.js";
-import type { RestartMember } from "../../steps/restart-member.js";
-import { desiredOf, servesBothWays } from "../desired.js";
-import { isComplete, desiredNext } from "../goal-version.js";
-import type { Rule, PlanRequest } from "../request.js";
-import { relocationOf } from "./move-data.js";
-import { transferFirst, leaderLast } from "./reliable-members.js";
+import { factsAbout, type Facts, type MemberFacts } from "../../observe/facts.ts";
+import { drifted } from "../../observe/drift.ts";
+import { canSpare, isHealthy, isVoter, without } from "../../observe/quorum.ts";
+import { keptUnitPath } from "../../observe/question.ts";
+import type { MemberSpec, Spec } from "../../../cluster-file/spec.ts";
+import { inPlaceOf } from "../../steps/install-unit.ts";
+import type { RestartMember } from "../../steps/restart-member.ts";
+import { desiredOf, servesBothWays } from "../desired.ts";
+import { isComplete, desiredNext } from "../goal-version.ts";
+import type { Rule, PlanRequest } from "../request.ts";
+import { relocationOf } from "./move-data.ts";
+import { transferFirst, leaderLast } from "./reliable-members.ts";
 
 /**
  * Restart members one at a time, each with its new unit; binaries and certificates are installed already. Followers go

@@ -1,6 +1,6 @@
-import { floorOf, nextHop, runningVersions, isComplete } from "../goal-version.js";
-import { leaderLast } from "./reliable-members.js";
-import type { Rule } from "../request.js";
+import { floorOf, nextHop, runningVersions, isComplete } from "../goal-version.ts";
+import { leaderLast } from "./reliable-members.ts";
+import type { Rule } from "../request.ts";
 
 /** Save a snapshot before the version changes: restoring it is the only way back that always exists. */
 export const saveFirst: Rule = (request, now) => {

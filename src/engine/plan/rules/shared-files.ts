@@ -1,11 +1,11 @@
 /** The steps for one member's `paths.links` and `paths.ca-copy`. They leave out every path that is taken. */
-import { linksIn } from "../../../cluster-file/shared-paths.js";
-import type { MemberSpec } from "../../../cluster-file/spec.js";
-import type { MemberFacts } from "../../observe/facts.js";
-import { linkTarget } from "../../observe/shared-files.js";
-import type { Step } from "../../steps/kinds.js";
-import type { LinkChange } from "../../steps/put-links.js";
-import type { PlanRequest } from "../request.js";
+import { linksIn } from "../../../cluster-file/shared-paths.ts";
+import type { MemberSpec } from "../../../cluster-file/spec.ts";
+import type { MemberFacts } from "../../observe/facts.ts";
+import { linkTarget } from "../../observe/shared-files.ts";
+import type { Step } from "../../steps/kinds.ts";
+import type { LinkChange } from "../../steps/put-links.ts";
+import type { PlanRequest } from "../request.ts";
 
 /** @param version the release that the member runs next */
 export function sharedFileSteps(

@@ -1,11 +1,11 @@
-import { factsAbout, type Facts } from "../../observe/facts.js";
-import { isLive, runningQuorum } from "../../observe/quorum.js";
-import type { MemberSpec } from "../../../cluster-file/spec.js";
-import type { StartMember } from "../../steps/start-member.js";
-import { joiningText } from "../bootstrap.js";
-import type { Rule, RuleFor, PlanRequest } from "../request.js";
-import { desiredNext } from "../goal-version.js";
-import { canBeTold } from "./update-addresses.js";
+import { factsAbout, type Facts } from "../../observe/facts.ts";
+import { isLive, runningQuorum } from "../../observe/quorum.ts";
+import type { MemberSpec } from "../../../cluster-file/spec.ts";
+import type { StartMember } from "../../steps/start-member.ts";
+import { joiningText } from "../bootstrap.ts";
+import type { Rule, RuleFor, PlanRequest } from "../request.ts";
+import { desiredNext } from "../goal-version.ts";
+import { canBeTold } from "./update-addresses.ts";
 
 /**
  * While no member runs, the member with the lowest peer URL goes first and the rest follow when its peer port answers:

@@ -1,12 +1,12 @@
 /** Writes and removes the records of `quorate stop MEMBER` on the hosts. */
-import type { MemberSpec } from "../../../cluster-file/spec.js";
-import { factsAbout, type Facts } from "../../observe/facts.js";
-import { isLive } from "../../observe/quorum.js";
-import { stopsPath } from "../../observe/stop-record.js";
-import type { ForgetStops } from "../../steps/forget-stops.js";
-import type { NoteStop } from "../../steps/note-stop.js";
-import { stateOwnerOf } from "../desired.js";
-import type { Rule } from "../request.js";
+import type { MemberSpec } from "../../../cluster-file/spec.ts";
+import { factsAbout, type Facts } from "../../observe/facts.ts";
+import { isLive } from "../../observe/quorum.ts";
+import { stopsPath } from "../../observe/stop-record.ts";
+import type { ForgetStops } from "../../steps/forget-stops.ts";
+import type { NoteStop } from "../../steps/note-stop.ts";
+import { stateOwnerOf } from "../desired.ts";
+import type { Rule } from "../request.ts";
 
 const reached = (members: readonly MemberSpec[], now: Facts): MemberSpec[] =>
   members.filter((member) => factsAbout(now, member).reachable === "yes");

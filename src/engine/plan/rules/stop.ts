@@ -1,9 +1,9 @@
-import { everyone, type MemberSpec, type Spec } from "../../../cluster-file/spec.js";
-import type { Rule } from "../request.js";
-import type { Facts } from "../../observe/facts.js";
-import { bootstrapPath } from "../../observe/question.js";
-import type { Step } from "../../steps/kinds.js";
-import { supervisorOf } from "../../../adapters/host/places/supervisors.js";
+import { everyone, type MemberSpec, type Spec } from "../../../cluster-file/spec.ts";
+import type { Rule } from "../request.ts";
+import type { Facts } from "../../observe/facts.ts";
+import { bootstrapPath } from "../../observe/question.ts";
+import type { Step } from "../../steps/kinds.ts";
+import { supervisorOf } from "../../../adapters/host/places/supervisors.ts";
 
 /**
  * Stop members one at a time and the leader last: if all stopped at once, the leader would wait to transfer leadership,

@@ -1,10 +1,10 @@
 /** The steps for one member's certificates: install them, renew them in place, or change the trusted CAs. */
-import type { MemberIssuer } from "../../../adapters/pki/authority.js";
-import type { MemberFacts } from "../../observe/facts.js";
-import { joinCas, casIn } from "../../observe/trusted-cas.js";
-import { trustRoot } from "../../observe/question.js";
-import type { MemberSpec, Spec, TrustPhase } from "../../../cluster-file/spec.js";
-import type { Step } from "../../steps/kinds.js";
+import type { MemberIssuer } from "../../../adapters/pki/authority.ts";
+import type { MemberFacts } from "../../observe/facts.ts";
+import { joinCas, casIn } from "../../observe/trusted-cas.ts";
+import { trustRoot } from "../../observe/question.ts";
+import type { MemberSpec, Spec, TrustPhase } from "../../../cluster-file/spec.ts";
+import type { Step } from "../../steps/kinds.ts";
 
 const reasons: Partial<Record<MemberFacts["trust"], string>> = {
   "renewal-due": "renewal is due",

@@ -1,11 +1,11 @@
-import { factsAbout, type Facts } from "../../observe/facts.js";
-import { answeringQuorum, canSpare, isHealthy, isVoter, without } from "../../observe/quorum.js";
-import type { MemberSpec } from "../../../cluster-file/spec.js";
-import { isComplete, desiredNext } from "../goal-version.js";
-import type { UpdateMember } from "../../steps/update-member.js";
-import type { Rule, PlanRequest } from "../request.js";
-import { transferFirst, leaderLast, leads } from "./reliable-members.js";
-import { isBehind, restartOf } from "./roll.js";
+import { factsAbout, type Facts } from "../../observe/facts.ts";
+import { answeringQuorum, canSpare, isHealthy, isVoter, without } from "../../observe/quorum.ts";
+import type { MemberSpec } from "../../../cluster-file/spec.ts";
+import { isComplete, desiredNext } from "../goal-version.ts";
+import type { UpdateMember } from "../../steps/update-member.ts";
+import type { Rule, PlanRequest } from "../request.ts";
+import { transferFirst, leaderLast, leads } from "./reliable-members.ts";
+import { isBehind, restartOf } from "./roll.ts";
 
 /**
  * A member whose machine has a new address keeps its ID and its data: the member list is updated, and the member is

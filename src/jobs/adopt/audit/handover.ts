@@ -1,22 +1,22 @@
 /** Advice that applies only when quorate adopts a cluster that it did not create. */
-import type { Advice } from "../../../engine/diagnosis/advice/advice.js";
-import { isLoopback } from "../../../cluster-file/address.js";
-import type { Spec } from "../../../cluster-file/spec.js";
-import { adviceWord } from "../../../base/errors/advice.js";
+import type { Advice } from "../../../engine/diagnosis/advice/advice.ts";
+import { isLoopback } from "../../../cluster-file/address.ts";
+import type { Spec } from "../../../cluster-file/spec.ts";
+import { adviceWord } from "../../../base/errors/advice.ts";
 import {
   dataFolderOf,
   nameOf,
   valueOf,
   walFolderOf,
   type InspectedMember,
-} from "../../connect/discovery/discovered-member.js";
-import { leafOf } from "../../connect/discovery/member-certificates.js";
-import { isIgnored } from "../../../engine/observe/settings-in-force.js";
-import { urlsIn } from "../../../engine/observe/settings/urls.js";
-import { versionAtNextStart } from "../../../base/versions/next-start.js";
-import { lineOf } from "../../../base/versions/versions.js";
-import { isDefault } from "../../../engine/observe/defaults.js";
-import type { Flags } from "../../../engine/observe/flags.js";
+} from "../../connect/discovery/discovered-member.ts";
+import { leafOf } from "../../connect/discovery/member-certificates.ts";
+import { isIgnored } from "../../../engine/observe/settings-in-force.ts";
+import { urlsIn } from "../../../engine/observe/settings/urls.ts";
+import { versionAtNextStart } from "../../../base/versions/next-start.ts";
+import { lineOf } from "../../../base/versions/versions.ts";
+import { isDefault } from "../../../engine/observe/defaults.ts";
+import type { Flags } from "../../../engine/observe/flags.ts";
 
 type Said = Omit<Advice, "member">;
 

@@ -1,17 +1,17 @@
 /** Reads the part of a backup with which a lost control plane comes back. It is kept in memory only. */
 import { posix } from "node:path";
-import { asEtcdError, EtcdError, type Member } from "../../../adapters/etcd/cluster.js";
-import type { Host } from "../../../adapters/host/host.js";
-import { stoppedManifest } from "../../../adapters/host/places/supervisors.js";
-import { QuorateError } from "../../../base/errors/errors.js";
-import type { MemberSpec, Spec } from "../../../cluster-file/spec.js";
-import type { ControlPlanePart, ControlPlaneReading } from "../../../data/backup/control-plane-part.js";
-import type { Source } from "../../../data/backup/source.js";
-import { decodeObject } from "../../../data/kubernetes/decode/decode-object.js";
-import { textAt } from "../../../data/kubernetes/json.js";
-import type { ConnectionWorld } from "../../../world/world.js";
-import { documentIn, flagOf, podIn, programs, serverAt } from "../../connect/discovery/saved-pods.js";
-import { readFiles, readSharedFiles, unreadable } from "./shared-files.js";
+import { asEtcdError, EtcdError, type Member } from "../../../adapters/etcd/cluster.ts";
+import type { Host } from "../../../adapters/host/host.ts";
+import { stoppedManifest } from "../../../adapters/host/places/supervisors.ts";
+import { QuorateError } from "../../../base/errors/errors.ts";
+import type { MemberSpec, Spec } from "../../../cluster-file/spec.ts";
+import type { ControlPlanePart, ControlPlaneReading } from "../../../data/backup/control-plane-part.ts";
+import type { Source } from "../../../data/backup/source.ts";
+import { decodeObject } from "../../../data/kubernetes/decode/decode-object.ts";
+import { textAt } from "../../../data/kubernetes/json.ts";
+import type { ConnectionWorld } from "../../../world/world.ts";
+import { documentIn, flagOf, podIn, programs, serverAt } from "../../connect/discovery/saved-pods.ts";
+import { readFiles, readSharedFiles, unreadable } from "./shared-files.ts";
 
 /** Milliseconds. */
 const deadline = 10_000;

@@ -1,9 +1,9 @@
 /** Reads the files that the pods of a control plane need, and that kubeadm cannot make again. */
 import { posix } from "node:path";
-import type { FoundFile, Host, HostAction } from "../../../adapters/host/host.js";
-import { QuorateError } from "../../../base/errors/errors.js";
-import { identityPaths, isNodePath, type ControlPlanePart } from "../../../data/backup/control-plane-part.js";
-import { flagsOf, type SavedPod } from "../../connect/discovery/saved-pods.js";
+import type { FoundFile, Host, HostAction } from "../../../adapters/host/host.ts";
+import { QuorateError } from "../../../base/errors/errors.ts";
+import { identityPaths, isNodePath, type ControlPlanePart } from "../../../data/backup/control-plane-part.ts";
+import { flagsOf, type SavedPod } from "../../connect/discovery/saved-pods.ts";
 
 const mostFileBytes = 1 << 20;
 const mostBytes = 4 << 20;

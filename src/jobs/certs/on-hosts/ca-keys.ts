@@ -1,14 +1,14 @@
 /** Finds the keys of CAs: in the operator's files, or beside a CA on any host. They stay in memory. */
 import type { KeyObject, X509Certificate } from "node:crypto";
 import { posix } from "node:path";
-import { caKey, readKeyFile, withStandardLabel } from "../../../adapters/pki/key-file.js";
-import { signingKey, type SigningKey } from "../../../adapters/pki/keys.js";
-import { commonNameOf } from "../../../adapters/pki/pem.js";
-import { Secret, type AskPassphrase } from "../../../adapters/pki/secret.js";
-import { decodePem } from "../../../adapters/pki/supplied-pem.js";
-import { invariant, QuorateError } from "../../../base/errors/errors.js";
-import { certificatesOf, distinctFiles, fileAt, placeOf, type Leaf } from "./leaves.js";
-import type { HostSurvey } from "./survey.js";
+import { caKey, readKeyFile, withStandardLabel } from "../../../adapters/pki/key-file.ts";
+import { signingKey, type SigningKey } from "../../../adapters/pki/keys.ts";
+import { commonNameOf } from "../../../adapters/pki/pem.ts";
+import { Secret, type AskPassphrase } from "../../../adapters/pki/secret.ts";
+import { decodePem } from "../../../adapters/pki/supplied-pem.ts";
+import { invariant, QuorateError } from "../../../base/errors/errors.ts";
+import { certificatesOf, distinctFiles, fileAt, placeOf, type Leaf } from "./leaves.ts";
+import type { HostSurvey } from "./survey.ts";
 
 export interface KeySources {
   readonly hosts: readonly HostSurvey[];

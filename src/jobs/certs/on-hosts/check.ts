@@ -1,14 +1,14 @@
 /** Reads the hosts again after a renewal, and waits until new connections show its result. */
-import { byHand, namesText, quorate, onlyIf, otherwise } from "../../../base/errors/advice.js";
-import { QuorateError } from "../../../base/errors/errors.js";
-import { isOfClient, leavesOn, placeOf, type Leaf } from "./leaves.js";
-import { probeFor } from "./probes.js";
-import { checkClient, checkMember, listenersOn } from "./prove.js";
-import type { ConnectionCheck } from "./report.js";
-import type { HostSurvey } from "./survey.js";
-import { openPorts } from "../../../world/open-ports.js";
-import { clock } from "../../../world/real-clock.js";
-import { demandNotAborted, type RenewalRun } from "./run.js";
+import { byHand, namesText, quorate, onlyIf, otherwise } from "../../../base/errors/advice.ts";
+import { QuorateError } from "../../../base/errors/errors.ts";
+import { isOfClient, leavesOn, placeOf, type Leaf } from "./leaves.ts";
+import { probeFor } from "./probes.ts";
+import { checkClient, checkMember, listenersOn } from "./prove.ts";
+import type { ConnectionCheck } from "./report.ts";
+import type { HostSurvey } from "./survey.ts";
+import { openPorts } from "../../../world/open-ports.ts";
+import { clock } from "../../../world/real-clock.ts";
+import { demandNotAborted, type RenewalRun } from "./run.ts";
 
 /** Time for a unit's pause between two starts, and for an election with kubespray's timeout. */
 const patienceMs = 45_000;

@@ -1,15 +1,15 @@
 /** Finds the files with which the API servers and flanneld of a host log in to etcd, also where they do not run. */
 import { posix } from "node:path";
-import type { Host, HostQuestion, Reachable } from "../../../adapters/host/host.js";
-import { environmentFilesOf, startedBy } from "../../../adapters/host/places/systemd/unit-file.js";
-import { apiServerFlags, flannelVariable, valuesOfFlag } from "../../../engine/observe/clients/etcd-flags.js";
-import { unknown, type Command } from "../../../engine/observe/flags.js";
-import { staticPodOf } from "../../../engine/observe/static-pod.js";
-import { observeBare } from "../../connect/discovery/read-host.js";
-import { filesOf, sectionOf, specifierFiles } from "../../connect/discovery/stopped-unit.js";
-import type { ClientUse } from "./report.js";
-import { clientBehindScripts } from "../../../engine/observe/clients/unit-start.js";
-import { readScripts } from "../../../engine/observe/start-script.js";
+import type { Host, HostQuestion, Reachable } from "../../../adapters/host/host.ts";
+import { environmentFilesOf, startedBy } from "../../../adapters/host/places/systemd/unit-file.ts";
+import { apiServerFlags, flannelVariable, valuesOfFlag } from "../../../engine/observe/clients/etcd-flags.ts";
+import { unknown, type Command } from "../../../engine/observe/flags.ts";
+import { staticPodOf } from "../../../engine/observe/static-pod.ts";
+import { observeBare } from "../../connect/discovery/read-host.ts";
+import { filesOf, sectionOf, specifierFiles } from "../../connect/discovery/stopped-unit.ts";
+import type { ClientUse } from "./report.ts";
+import { clientBehindScripts } from "../../../engine/observe/clients/unit-start.ts";
+import { readScripts } from "../../../engine/observe/start-script.ts";
 
 /** Paths are the host's. */
 export interface FoundClient {

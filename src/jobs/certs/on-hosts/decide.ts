@@ -1,12 +1,12 @@
 /** Which certificates are signed again, for how long, and which members are started. Pure. */
 import type { X509Certificate } from "node:crypto";
-import { fingerprintOf, validityOf } from "../../../adapters/pki/pem.js";
-import { validityFor, type Validity } from "../../../adapters/pki/validity.js";
-import { adviceWord } from "../../../base/errors/advice.js";
-import { QuorateError } from "../../../base/errors/errors.js";
-import { nameOf } from "../../connect/discovery/discovered-member.js";
-import { isShelved } from "../../connect/discovery/find-member.js";
-import { programs } from "./clients.js";
+import { fingerprintOf, validityOf } from "../../../adapters/pki/pem.ts";
+import { validityFor, type Validity } from "../../../adapters/pki/validity.ts";
+import { adviceWord } from "../../../base/errors/advice.ts";
+import { QuorateError } from "../../../base/errors/errors.ts";
+import { nameOf } from "../../connect/discovery/discovered-member.ts";
+import { isShelved } from "../../connect/discovery/find-member.ts";
+import { programs } from "./clients.ts";
 import {
   areSame,
   dayMs,
@@ -22,12 +22,12 @@ import {
   succeeds,
   unusedLeavesOn,
   type Leaf,
-} from "./leaves.js";
-import { namedLeaves } from "./named-files.js";
-import { demandKnownRevocations, demandNoKeeper, demandTimelyClocks, demandValidCa } from "./refusals.js";
-import type { CertificateState, ClientRestart, FileRenewal } from "./report.js";
-import { selfMadeLeft } from "./self-made.js";
-import type { HostSurvey } from "./survey.js";
+} from "./leaves.ts";
+import { namedLeaves } from "./named-files.ts";
+import { demandKnownRevocations, demandNoKeeper, demandTimelyClocks, demandValidCa } from "./refusals.ts";
+import type { CertificateState, ClientRestart, FileRenewal } from "./report.ts";
+import { selfMadeLeft } from "./self-made.ts";
+import type { HostSurvey } from "./survey.ts";
 
 export interface RenewalChoice {
   /** Members or hosts. Default: all. */

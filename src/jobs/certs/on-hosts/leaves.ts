@@ -1,15 +1,15 @@
 /** The certificates that are in use, and those beside them, each with its CA and its state. Pure. */
 import type { X509Certificate } from "node:crypto";
-import type { PemFile } from "../../../adapters/host/host.js";
-import { chainTo } from "../../../adapters/pki/chain.js";
-import { readableCertificates } from "../../../adapters/pki/leaf-certificate.js";
-import { validityOf } from "../../../adapters/pki/pem.js";
-import { issuedAt, shareLeft } from "../../../adapters/pki/validity.js";
-import { isListed } from "../../../base/tls/can-dial.js";
-import type { Port } from "../../../base/tls/side.js";
-import type { CertificateState, ClientUse, LeafUse } from "./report.js";
-import type { HostSurvey } from "./survey.js";
-import { isIssuedBy } from "../../../base/tls/issuer.js";
+import type { PemFile } from "../../../adapters/host/host.ts";
+import { chainTo } from "../../../adapters/pki/chain.ts";
+import { readableCertificates } from "../../../adapters/pki/leaf-certificate.ts";
+import { validityOf } from "../../../adapters/pki/pem.ts";
+import { issuedAt, shareLeft } from "../../../adapters/pki/validity.ts";
+import { isListed } from "../../../base/tls/can-dial.ts";
+import type { Port } from "../../../base/tls/side.ts";
+import type { CertificateState, ClientUse, LeafUse } from "./report.ts";
+import type { HostSurvey } from "./survey.ts";
+import { isIssuedBy } from "../../../base/tls/issuer.ts";
 
 /** One file, whatever links lead to it. */
 export interface Leaf {

@@ -1,7 +1,7 @@
-import { listingOf } from "./listing.js";
-import type { HostCertificates } from "./report.js";
-import { withBoundCallbacks } from "../../../world/access.js";
-import { onNamedHosts, type CertificateHostsOptions } from "./named-hosts.js";
+import { listingOf } from "./listing.ts";
+import type { HostCertificates } from "./report.ts";
+import { withBoundCallbacks } from "../../../world/access.ts";
+import { onNamedHosts, type CertificateHostsOptions } from "./named-hosts.ts";
 
 /**
  * List the certificates of the members, the API servers and flanneld on hosts that are in no cluster file. No key is read.

@@ -1,7 +1,7 @@
 /** The surveys of hosts → the list of their certificates. Pure. */
 import type { X509Certificate } from "node:crypto";
-import type { PemFile } from "../../../adapters/host/host.js";
-import { factsOf } from "../../../adapters/pki/inspect.js";
+import type { PemFile } from "../../../adapters/host/host.ts";
+import { factsOf } from "../../../adapters/pki/inspect.ts";
 import {
   certificatesOf,
   distinctFiles,
@@ -12,13 +12,13 @@ import {
   stateByDates,
   unusedLeavesOn,
   type Leaf,
-} from "./leaves.js";
-import type { ClientUse, HostCertificate, HostCertificates } from "./report.js";
-import { selfMadeOn } from "./self-made.js";
-import type { HostSurvey } from "./survey.js";
-import { nameOf, valueOf } from "../../connect/discovery/discovered-member.js";
-import { namesText } from "../../../base/errors/advice.js";
-import { refusalByKeeper } from "./refusals.js";
+} from "./leaves.ts";
+import type { ClientUse, HostCertificate, HostCertificates } from "./report.ts";
+import { selfMadeOn } from "./self-made.ts";
+import type { HostSurvey } from "./survey.ts";
+import { nameOf, valueOf } from "../../connect/discovery/discovered-member.ts";
+import { namesText } from "../../../base/errors/advice.ts";
+import { refusalByKeeper } from "./refusals.ts";
 
 /** A third of ten years is not soon. */
 const soonDays = 120;

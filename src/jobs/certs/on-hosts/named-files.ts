@@ -1,8 +1,8 @@
 /** The further files that the operator names for a renewal, as PATH or HOST:PATH. Pure. */
 import { posix } from "node:path";
-import { QuorateError } from "../../../base/errors/errors.js";
-import { certificatesOf, fileAt, keptMark, type Leaf } from "./leaves.js";
-import type { HostSurvey } from "./survey.js";
+import { QuorateError } from "../../../base/errors/errors.ts";
+import { certificatesOf, fileAt, keptMark, type Leaf } from "./leaves.ts";
+import type { HostSurvey } from "./survey.ts";
 
 interface NamedFile {
   /** undefined: every host that has it. */

@@ -1,18 +1,18 @@
 /** The hosts that were named for ssh, each with a member, clients or both. */
-import type { Host } from "../../../adapters/host/host.js";
-import { invariant, QuorateError } from "../../../base/errors/errors.js";
-import type { HostsRequest } from "../../../cluster-file/machines.js";
-import type { HostSpec } from "../../../cluster-file/spec.js";
-import { hostName, machineAt, targetsOf, type Target } from "../../connect/discovery/target.js";
-import { whyOf } from "../../connect/machines/why.js";
-import type { RenewalChoice } from "./decide.js";
-import { namedPathsOn } from "./named-files.js";
-import { surveyHost, type HostSurvey } from "./survey.js";
-import { withCallersAccess } from "../../../world/access.js";
-import { openBareHost } from "../../../world/open-hosts.js";
-import type { ClusterOptions } from "../../connect/context.js";
-import { ifDead } from "../../connect/machines/on-hosts.js";
-import { unnamedMembers } from "./listing.js";
+import type { Host } from "../../../adapters/host/host.ts";
+import { invariant, QuorateError } from "../../../base/errors/errors.ts";
+import type { HostsRequest } from "../../../cluster-file/machines.ts";
+import type { HostSpec } from "../../../cluster-file/spec.ts";
+import { hostName, machineAt, targetsOf, type Target } from "../../connect/discovery/target.ts";
+import { whyOf } from "../../connect/machines/why.ts";
+import type { RenewalChoice } from "./decide.ts";
+import { namedPathsOn } from "./named-files.ts";
+import { surveyHost, type HostSurvey } from "./survey.ts";
+import { withCallersAccess } from "../../../world/access.ts";
+import { openBareHost } from "../../../world/open-hosts.ts";
+import type { ClusterOptions } from "../../connect/context.ts";
+import { ifDead } from "../../connect/machines/on-hosts.ts";
+import { unnamedMembers } from "./listing.ts";
 
 export interface CertificateHostsOptions extends HostsRequest, Pick<ClusterOptions, "sudoPassword"> {}
 

@@ -1,14 +1,14 @@
 /** The credentials with which a renewal asks the members, in place of their own keys. They stay in memory. */
-import { chainTo } from "../../../adapters/pki/chain.js";
-import { joinPem } from "../../../adapters/pki/pem.js";
-import { probeLike } from "../../../adapters/pki/sign-again.js";
-import { QuorateError } from "../../../base/errors/errors.js";
-import { usagesOf } from "../../../base/tls/certificate.js";
-import type { Port } from "../../../base/tls/side.js";
-import type { FoundTrust } from "../../../cluster-file/workload.js";
-import { lookUpKey, type CaKeys } from "./ca-keys.js";
-import { certificatesOf, fileAt, type Leaf } from "./leaves.js";
-import type { HostSurvey } from "./survey.js";
+import { chainTo } from "../../../adapters/pki/chain.ts";
+import { joinPem } from "../../../adapters/pki/pem.ts";
+import { probeLike } from "../../../adapters/pki/sign-again.ts";
+import { QuorateError } from "../../../base/errors/errors.ts";
+import { usagesOf } from "../../../base/tls/certificate.ts";
+import type { Port } from "../../../base/tls/side.ts";
+import type { FoundTrust } from "../../../cluster-file/workload.ts";
+import { lookUpKey, type CaKeys } from "./ca-keys.ts";
+import { certificatesOf, fileAt, type Leaf } from "./leaves.ts";
+import type { HostSurvey } from "./survey.ts";
 
 /** For a port of this host's member. It has no certificate where the key of that port's CA is not at hand. */
 export async function probeFor(

@@ -1,22 +1,22 @@
 /** Checks a renewal by new connections, since open ones outlast their certificates. */
-import { leafIn, readableCertificates } from "../../../adapters/pki/leaf-certificate.js";
-import { fingerprintsOf } from "../../../adapters/pki/pem.js";
-import type { Dialler } from "../../../adapters/pki/served.js";
-import { canDial, obstacleText } from "../../../base/tls/can-dial.js";
-import { clientSide, memberSide, type Port } from "../../../base/tls/side.js";
-import type { Url } from "../../../cluster-file/resolve/endpoint.js";
-import type { FoundTrust } from "../../../cluster-file/workload.js";
-import type { Ports } from "../../../world/open-ports.js";
-import { boundUrls, dialable, listenerFlags, urlText, type Listener } from "../../../engine/observe/settings/urls.js";
-import { settingsOf } from "../../../engine/observe/settings/values.js";
-import { programs } from "./clients.js";
-import { memberNameOn } from "./decide.js";
-import { certificatesOf, endOf, fileAt, type Leaf } from "./leaves.js";
-import type { ClientUse, ConnectionCheck } from "./report.js";
-import type { HostSurvey } from "./survey.js";
-import { isLoopback } from "../../../cluster-file/address.js";
-import { urlsFromOwnHost } from "../../../engine/observe/settings/routes.js";
-import { onItsHost } from "../../connect/discovery/member-certificates.js";
+import { leafIn, readableCertificates } from "../../../adapters/pki/leaf-certificate.ts";
+import { fingerprintsOf } from "../../../adapters/pki/pem.ts";
+import type { Dialler } from "../../../adapters/pki/served.ts";
+import { canDial, obstacleText } from "../../../base/tls/can-dial.ts";
+import { clientSide, memberSide, type Port } from "../../../base/tls/side.ts";
+import type { Url } from "../../../cluster-file/resolve/endpoint.ts";
+import type { FoundTrust } from "../../../cluster-file/workload.ts";
+import type { Ports } from "../../../world/open-ports.ts";
+import { boundUrls, dialable, listenerFlags, urlText, type Listener } from "../../../engine/observe/settings/urls.ts";
+import { settingsOf } from "../../../engine/observe/settings/values.ts";
+import { programs } from "./clients.ts";
+import { memberNameOn } from "./decide.ts";
+import { certificatesOf, endOf, fileAt, type Leaf } from "./leaves.ts";
+import type { ClientUse, ConnectionCheck } from "./report.ts";
+import type { HostSurvey } from "./survey.ts";
+import { isLoopback } from "../../../cluster-file/address.ts";
+import { urlsFromOwnHost } from "../../../engine/observe/settings/routes.ts";
+import { onItsHost } from "../../connect/discovery/member-certificates.ts";
 
 /** Where a member's own host reaches its listeners with TLS. */
 export type Listeners = Readonly<Record<Port | "health", Url | undefined>>;

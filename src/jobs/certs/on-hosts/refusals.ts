@@ -1,14 +1,14 @@
 /** What prevents a renewal in place as a whole. Pure. */
 import { posix } from "node:path";
-import { clockFault, demandNoClockFault, type Skews } from "../../../base/tls/clock-skew.js";
-import { commonNameOf } from "../../../adapters/pki/pem.js";
-import { backDatedMilliseconds } from "../../../adapters/pki/validity.js";
-import { again, byHand, quorate, repeating } from "../../../base/errors/advice.js";
-import { QuorateError } from "../../../base/errors/errors.js";
-import { kubeadmCertificates } from "../../connect/discovery/pods.js";
-import { hasOwnUnit } from "../../connect/machines/on-machine.js";
-import { endOf, fileAt, placeOf, type Leaf } from "./leaves.js";
-import type { HostSurvey } from "./survey.js";
+import { clockFault, demandNoClockFault, type Skews } from "../../../base/tls/clock-skew.ts";
+import { commonNameOf } from "../../../adapters/pki/pem.ts";
+import { backDatedMilliseconds } from "../../../adapters/pki/validity.ts";
+import { again, byHand, quorate, repeating } from "../../../base/errors/advice.ts";
+import { QuorateError } from "../../../base/errors/errors.ts";
+import { kubeadmCertificates } from "../../connect/discovery/pods.ts";
+import { hasOwnUnit } from "../../connect/machines/on-machine.ts";
+import { endOf, fileAt, placeOf, type Leaf } from "./leaves.ts";
+import type { HostSurvey } from "./survey.ts";
 
 /** Where something else renews the certificates. */
 export function refusalByKeeper(host: HostSurvey): QuorateError | undefined {

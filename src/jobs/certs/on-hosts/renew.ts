@@ -1,22 +1,22 @@
 import { randomUUID } from "node:crypto";
 import { resolve } from "node:path";
-import type { Host } from "../../../adapters/host/host.js";
-import { commonSkew } from "../../../base/tls/clock-skew.js";
-import { signAgain } from "../../../adapters/pki/sign-again.js";
-import { holderOf, takeLock } from "../../../engine/apply/lock.js";
-import { withBoundCallbacks } from "../../../world/access.js";
-import { repairsState } from "../../connect/machines/on-machine.js";
-import { obtainConsent } from "../../run/consent.js";
-import { demandKey, findCaKeys, type CaKeys } from "./ca-keys.js";
-import { checkRenewal } from "./check.js";
-import { decideRenewal, fileRenewalOf, memberNameOn, type Decision, type Renewal } from "./decide.js";
-import { leavesOn } from "./leaves.js";
-import { listingOf } from "./listing.js";
-import { onNamedHosts, type NamedHosts } from "./named-hosts.js";
-import { skewsOn } from "./refusals.js";
-import type { FileRenewal, HostCertificate, RenewalPlan, RenewalResult } from "./report.js";
-import { demandNotAborted, type RenewalRun, type RenewOnHostsOptions } from "./run.js";
-import { readBytesOn } from "./survey.js";
+import type { Host } from "../../../adapters/host/host.ts";
+import { commonSkew } from "../../../base/tls/clock-skew.ts";
+import { signAgain } from "../../../adapters/pki/sign-again.ts";
+import { holderOf, takeLock } from "../../../engine/apply/lock.ts";
+import { withBoundCallbacks } from "../../../world/access.ts";
+import { repairsState } from "../../connect/machines/on-machine.ts";
+import { obtainConsent } from "../../run/consent.ts";
+import { demandKey, findCaKeys, type CaKeys } from "./ca-keys.ts";
+import { checkRenewal } from "./check.ts";
+import { decideRenewal, fileRenewalOf, memberNameOn, type Decision, type Renewal } from "./decide.ts";
+import { leavesOn } from "./leaves.ts";
+import { listingOf } from "./listing.ts";
+import { onNamedHosts, type NamedHosts } from "./named-hosts.ts";
+import { skewsOn } from "./refusals.ts";
+import type { FileRenewal, HostCertificate, RenewalPlan, RenewalResult } from "./report.ts";
+import { demandNotAborted, type RenewalRun, type RenewOnHostsOptions } from "./run.ts";
+import { readBytesOn } from "./survey.ts";
 
 /**
  * Sign the due certificates of a cluster that others built again, in their files, and start members that had failed.
@@ -39,7 +39,7 @@ export function renewCertificatesOnHosts(given: RenewOnHostsOptions): Promise<Re
     const text = plan.renewals.length > 0 ? "Renew these certificates?" : "Start these members?";
     await obtainConsent(options, { cluster: options.ssh.join(", "), text, plan: undefined, needsName: false });
     await replaceUnderLock(run);
-    if (plan.starts.length > 0) await (await import("./start.js")).startMembers(run);
+    if (plan.starts.length > 0) await (await import("./start.ts")).startMembers(run);
     return { outcome, plan, checks: await checkRenewal(run) };
   });
 }

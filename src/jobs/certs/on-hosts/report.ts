@@ -1,5 +1,5 @@
 /** What is reported of the certificates of a cluster that others built. Plain data without secrets. */
-import type { CertificateFacts } from "../../../adapters/pki/authority.js";
+import type { CertificateFacts } from "../../../adapters/pki/authority.ts";
 
 /** The client certificate for etcd of kube-apiserver, or of flanneld. */
 export type ClientUse = "api-server" | "flannel";

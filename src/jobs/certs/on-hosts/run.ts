@@ -1,12 +1,12 @@
 /** What the parts of a renewal on named hosts share. */
-import { QuorateError } from "../../../base/errors/errors.js";
-import { again } from "../../../base/errors/advice.js";
-import type { CaKeys } from "./ca-keys.js";
-import type { Decision, RenewalChoice } from "./decide.js";
-import type { RenewalEvent } from "./report.js";
-import type { ConsentOptions } from "../../run/consent.js";
-import type { ClusterOptions } from "../../connect/context.js";
-import type { CertificateHostsOptions, NamedHosts } from "./named-hosts.js";
+import { QuorateError } from "../../../base/errors/errors.ts";
+import { again } from "../../../base/errors/advice.ts";
+import type { CaKeys } from "./ca-keys.ts";
+import type { Decision, RenewalChoice } from "./decide.ts";
+import type { RenewalEvent } from "./report.ts";
+import type { ConsentOptions } from "../../run/consent.ts";
+import type { ClusterOptions } from "../../connect/context.ts";
+import type { CertificateHostsOptions, NamedHosts } from "./named-hosts.ts";
 
 export interface RenewOnHostsOptions
   extends

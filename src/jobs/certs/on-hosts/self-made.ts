@@ -1,12 +1,12 @@
 /** Certificates that etcd has made itself, with --auto-tls. No CA has signed them, so none can renew them. Pure. */
 import type { X509Certificate } from "node:crypto";
 import { posix } from "node:path";
-import type { PemFile } from "../../../adapters/host/host.js";
-import { adviceWord } from "../../../base/errors/advice.js";
-import { nameOf } from "../../connect/discovery/discovered-member.js";
-import { certificatesOf, fileAt, stateByDates } from "./leaves.js";
-import type { LeafUse } from "./report.js";
-import type { HostSurvey } from "./survey.js";
+import type { PemFile } from "../../../adapters/host/host.ts";
+import { adviceWord } from "../../../base/errors/advice.ts";
+import { nameOf } from "../../connect/discovery/discovered-member.ts";
+import { certificatesOf, fileAt, stateByDates } from "./leaves.ts";
+import type { LeafUse } from "./report.ts";
+import type { HostSurvey } from "./survey.ts";
 
 export interface SelfMade {
   readonly use: LeafUse;

@@ -1,20 +1,20 @@
 /** Starts members after a renewal by the case "stopped" of `recover`, which checks their data first. */
-import { byHand, namesText, quorate } from "../../../base/errors/advice.js";
-import { QuorateError } from "../../../base/errors/errors.js";
-import { defaultName } from "../../../cluster-file/connection-to.js";
-import { clock } from "../../../world/real-clock.js";
-import type { Context } from "../../connect/context.js";
-import { fileContext } from "../../connect/file-context.js";
-import { sshWords } from "../../connect/machines/access-over-ssh.js";
-import { connectionOnMachines } from "../../connect/machines/on-machines.js";
-import { prepareCase, withDiagnosedCase } from "../../recover/recovery-case.js";
-import { carryOut } from "../../run/change.js";
-import { demandSuccess } from "../../run/result.js";
-import { memberNameOn } from "./decide.js";
-import { leavesOn } from "./leaves.js";
-import { probeFor } from "./probes.js";
-import { demandNotAborted, type RenewalRun } from "./run.js";
-import type { HostSurvey } from "./survey.js";
+import { byHand, namesText, quorate } from "../../../base/errors/advice.ts";
+import { QuorateError } from "../../../base/errors/errors.ts";
+import { defaultName } from "../../../cluster-file/connection-to.ts";
+import { clock } from "../../../world/real-clock.ts";
+import type { Context } from "../../connect/context.ts";
+import { fileContext } from "../../connect/file-context.ts";
+import { sshWords } from "../../connect/machines/access-over-ssh.ts";
+import { connectionOnMachines } from "../../connect/machines/on-machines.ts";
+import { prepareCase, withDiagnosedCase } from "../../recover/recovery-case.ts";
+import { carryOut } from "../../run/change.ts";
+import { demandSuccess } from "../../run/result.ts";
+import { memberNameOn } from "./decide.ts";
+import { leavesOn } from "./leaves.ts";
+import { probeFor } from "./probes.ts";
+import { demandNotAborted, type RenewalRun } from "./run.ts";
+import type { HostSurvey } from "./survey.ts";
 
 /** Meanwhile the running members elect a leader, and systemd may start others. Either can overtake a plan. */
 const attempts = 3;

@@ -1,19 +1,19 @@
 /** Reads which certificates the member and the clients of a host use. No key is read, and nothing is changed. */
 import { posix } from "node:path";
-import type { Host, PemFile } from "../../../adapters/host/host.js";
-import { crlIn } from "../../../adapters/pki/read-crl.js";
-import { QuorateError } from "../../../base/errors/errors.js";
-import type { Port } from "../../../base/tls/side.js";
-import { dataFolderOf, valueOf } from "../../connect/discovery/discovered-member.js";
-import type { Target } from "../../connect/discovery/target.js";
-import { findMember, type FoundMember } from "../../connect/discovery/find-member.js";
-import { kubeadmCertificates } from "../../connect/discovery/pods.js";
-import { observeBare } from "../../connect/discovery/read-host.js";
-import { findClients, type FoundClient } from "./clients.js";
-import type { LeafUse } from "./report.js";
-import { makesOwnCertificate } from "../../../engine/observe/settings/credentials.js";
-import { boundUrls } from "../../../engine/observe/settings/urls.js";
-import { tlsSettingsOf } from "../../connect/discovery/member-certificates.js";
+import type { Host, PemFile } from "../../../adapters/host/host.ts";
+import { crlIn } from "../../../adapters/pki/read-crl.ts";
+import { QuorateError } from "../../../base/errors/errors.ts";
+import type { Port } from "../../../base/tls/side.ts";
+import { dataFolderOf, valueOf } from "../../connect/discovery/discovered-member.ts";
+import type { Target } from "../../connect/discovery/target.ts";
+import { findMember, type FoundMember } from "../../connect/discovery/find-member.ts";
+import { kubeadmCertificates } from "../../connect/discovery/pods.ts";
+import { observeBare } from "../../connect/discovery/read-host.ts";
+import { findClients, type FoundClient } from "./clients.ts";
+import type { LeafUse } from "./report.ts";
+import { makesOwnCertificate } from "../../../engine/observe/settings/credentials.ts";
+import { boundUrls } from "../../../engine/observe/settings/urls.ts";
+import { tlsSettingsOf } from "../../connect/discovery/member-certificates.ts";
 
 export interface HostSurvey {
   readonly name: string;

@@ -1,9 +1,9 @@
 /** Which of the etcd processes, units and manifests on a host is the member. Pure. */
-import type { ProcessFact, Reachable } from "../../../adapters/host/host.js";
-import { QuorateError } from "../../../base/errors/errors.js";
-import { kubeadmPaths } from "../../../cluster-file/kubeadm.js";
-import type { Chosen, Supervisor } from "./discovered-member.js";
-import { isStaticPod, k3sData, manifestOn, stillWorks } from "./pods.js";
+import type { ProcessFact, Reachable } from "../../../adapters/host/host.ts";
+import { QuorateError } from "../../../base/errors/errors.ts";
+import { kubeadmPaths } from "../../../cluster-file/kubeadm.ts";
+import type { Chosen, Supervisor } from "./discovered-member.ts";
+import { isStaticPod, k3sData, manifestOn, stillWorks } from "./pods.ts";
 
 /**
  * @param unit named by the operator; undefined: the only etcd that runs, or else the unit `etcd`

@@ -1,15 +1,15 @@
 /** What a unit, a manifest or a container on a machine runs at its next start. Pure. */
-import { isCutOff } from "../../../adapters/host/places/systemd/environment-file.js";
-import { environmentFilesOf, startedBy, type ServiceSection } from "../../../adapters/host/places/systemd/unit-file.js";
-import type { ConfigurationFault } from "../../../engine/observe/configuration-file.js";
-import { definitionOfContainer } from "../../../engine/observe/settings/of-container.js";
-import type { Definition } from "../../../engine/observe/settings/reading.js";
-import { staticPodOf } from "../../../engine/observe/static-pod.js";
-import { withoutSpecifiers } from "../../../engine/observe/unit-command.js";
-import type { ContainerStart, InUnit } from "./containers/in-unit.js";
-import type { Reading, Supervisor } from "./discovered-member.js";
-import { filesOf, sectionOf, type UnitSupervisor } from "./stopped-unit.js";
-import { scriptsOfUnit } from "./unit-scripts.js";
+import { isCutOff } from "../../../adapters/host/places/systemd/environment-file.ts";
+import { environmentFilesOf, startedBy, type ServiceSection } from "../../../adapters/host/places/systemd/unit-file.ts";
+import type { ConfigurationFault } from "../../../engine/observe/configuration-file.ts";
+import { definitionOfContainer } from "../../../engine/observe/settings/of-container.ts";
+import type { Definition } from "../../../engine/observe/settings/reading.ts";
+import { staticPodOf } from "../../../engine/observe/static-pod.ts";
+import { withoutSpecifiers } from "../../../engine/observe/unit-command.ts";
+import type { ContainerStart, InUnit } from "./containers/in-unit.ts";
+import type { Reading, Supervisor } from "./discovered-member.ts";
+import { filesOf, sectionOf, type UnitSupervisor } from "./stopped-unit.ts";
+import { scriptsOfUnit } from "./unit-scripts.ts";
 
 type Texts = Readonly<Record<string, string>>;
 

@@ -1,13 +1,13 @@
 /** Data about an etcd member that was found on a host and that quorate did not create. */
-import type { Alarm, ListedMember, MemberListing, MemberStatus } from "../../../adapters/etcd/cluster.js";
-import type { ContainerFact, ProcessFact, PublishedPorts, Reachable, UnitFact } from "../../../adapters/host/host.js";
-import { tidy } from "../../../cluster-file/spec.js";
-import type { OwnersStart } from "../../../cluster-file/start-script.js";
-import type { UnsafeData } from "../../../cluster-file/unsafe-data.js";
-import type { DataPlace } from "../../../data/salvage/folders.js";
-import type { ConfigurationFault } from "../../../engine/observe/configuration-file.js";
-import type { Flags } from "../../../engine/observe/flags.js";
-import type { Target } from "./target.js";
+import type { Alarm, ListedMember, MemberListing, MemberStatus } from "../../../adapters/etcd/cluster.ts";
+import type { ContainerFact, ProcessFact, PublishedPorts, Reachable, UnitFact } from "../../../adapters/host/host.ts";
+import { tidy } from "../../../cluster-file/spec.ts";
+import type { OwnersStart } from "../../../cluster-file/start-script.ts";
+import type { UnsafeData } from "../../../cluster-file/unsafe-data.ts";
+import type { DataPlace } from "../../../data/salvage/folders.ts";
+import type { ConfigurationFault } from "../../../engine/observe/configuration-file.ts";
+import type { Flags } from "../../../engine/observe/flags.ts";
+import type { Target } from "./target.ts";
 
 /** What starts etcd on the host. */
 export type Supervisor =

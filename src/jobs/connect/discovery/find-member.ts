@@ -6,22 +6,22 @@ import type {
   HostQuestion,
   ProcessFact,
   Reachable,
-} from "../../../adapters/host/host.js";
-import { again, byHand, namesText } from "../../../base/errors/advice.js";
-import { QuorateError } from "../../../base/errors/errors.js";
-import type { Flags } from "../../../engine/observe/flags.js";
-import { valueOf, type Chosen, type DiscoveredMember } from "./discovered-member.js";
-import type { DefinitionTexts } from "./definitions.js";
-import { manifestOn } from "./pods.js";
-import { choose } from "./choose-etcd.js";
-import { searchHost } from "./read-host.js";
-import type { Target } from "./target.js";
-import { boundUrls, urlsIn } from "../../../engine/observe/settings/urls.js";
-import { findRunners } from "./runners.js";
-import { isInside } from "./containers/in-unit.js";
-import { isProxy } from "../../../cluster-file/runs-etcd.js";
-import { definedStart } from "../../../engine/observe/settings/defined-start.js";
-import { definitionOfContainer } from "../../../engine/observe/settings/of-container.js";
+} from "../../../adapters/host/host.ts";
+import { again, byHand, namesText } from "../../../base/errors/advice.ts";
+import { QuorateError } from "../../../base/errors/errors.ts";
+import type { Flags } from "../../../engine/observe/flags.ts";
+import { valueOf, type Chosen, type DiscoveredMember } from "./discovered-member.ts";
+import type { DefinitionTexts } from "./definitions.ts";
+import { manifestOn } from "./pods.ts";
+import { choose } from "./choose-etcd.ts";
+import { searchHost } from "./read-host.ts";
+import type { Target } from "./target.ts";
+import { boundUrls, urlsIn } from "../../../engine/observe/settings/urls.ts";
+import { findRunners } from "./runners.ts";
+import { isInside } from "./containers/in-unit.ts";
+import { isProxy } from "../../../cluster-file/runs-etcd.ts";
+import { definedStart } from "../../../engine/observe/settings/defined-start.ts";
+import { definitionOfContainer } from "../../../engine/observe/settings/of-container.ts";
 
 export interface FoundMember {
   readonly member: DiscoveredMember;

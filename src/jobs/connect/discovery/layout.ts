@@ -1,4 +1,4 @@
-import { valueOf, type DiscoveredMember } from "./discovered-member.js";
+import { valueOf, type DiscoveredMember } from "./discovered-member.ts";
 
 /** Names the tool or guide that built the cluster, recognized by its paths. For display only. */
 export function layoutOf({

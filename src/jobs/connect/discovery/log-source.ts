@@ -1,10 +1,10 @@
 /** Where the log of a member on a machine is kept, and what it says of the last start. */
-import type { Host, HostLogs, LogSource } from "../../../adapters/host/host.js";
-import { ifQuorateError } from "../../../base/errors/errors.js";
-import { loggedStartIn } from "../../../engine/diagnosis/evidence/log/digest/logged-start.js";
-import type { LoggedStart } from "../../../engine/observe/settings/reading.js";
-import { logFileOf } from "../../../engine/observe/settings/values.js";
-import { valueOf, type Chosen, type Reading } from "./discovered-member.js";
+import type { Host, HostLogs, LogSource } from "../../../adapters/host/host.ts";
+import { ifQuorateError } from "../../../base/errors/errors.ts";
+import { loggedStartIn } from "../../../engine/diagnosis/evidence/log/digest/logged-start.ts";
+import type { LoggedStart } from "../../../engine/observe/settings/reading.ts";
+import { logFileOf } from "../../../engine/observe/settings/values.ts";
+import { valueOf, type Chosen, type Reading } from "./discovered-member.ts";
 
 type Member = Chosen & Reading;
 

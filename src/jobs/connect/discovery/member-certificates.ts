@@ -1,14 +1,14 @@
 /** The certificates that members use, read from their files. Pure. */
 import type { X509Certificate } from "node:crypto";
-import { valueOf, type DiscoveredMember } from "./discovered-member.js";
+import { valueOf, type DiscoveredMember } from "./discovered-member.ts";
 import { posix } from "node:path";
-import { readableCertificates } from "../../../adapters/pki/leaf-certificate.js";
-import { isValidFor } from "../../../cluster-file/certificate-names.js";
-import { credentialsOf, type Credentials, type TlsSettings } from "../../../engine/observe/settings/credentials.js";
-import type { MemberOnHost } from "../../../engine/observe/settings/routes.js";
-import { settingsOf } from "../../../engine/observe/settings/values.js";
-import type { FoundMember } from "./find-member.js";
-import { kubeadmCertificates } from "./pods.js";
+import { readableCertificates } from "../../../adapters/pki/leaf-certificate.ts";
+import { isValidFor } from "../../../cluster-file/certificate-names.ts";
+import { credentialsOf, type Credentials, type TlsSettings } from "../../../engine/observe/settings/credentials.ts";
+import type { MemberOnHost } from "../../../engine/observe/settings/routes.ts";
+import { settingsOf } from "../../../engine/observe/settings/values.ts";
+import type { FoundMember } from "./find-member.ts";
+import { kubeadmCertificates } from "./pods.ts";
 
 export const roles = ["client", "peer"] as const;
 export type Role = (typeof roles)[number];

@@ -1,10 +1,10 @@
 /** The peer ports that a host dials. Pure. */
-import { isAnyAddress, isLoopback } from "../../../cluster-file/address.js";
-import type { MemberSpec, Spec } from "../../../cluster-file/spec.js";
-import type { Peer } from "../../../engine/observe/peer-routes.js";
-import { nameOf, valueOf, type DiscoveredMember } from "./discovered-member.js";
-import { urlsIn } from "../../../engine/observe/settings/urls.js";
-import { initialMembers } from "../../../cluster-file/flags/initial-cluster.js";
+import { isAnyAddress, isLoopback } from "../../../cluster-file/address.ts";
+import type { MemberSpec, Spec } from "../../../cluster-file/spec.ts";
+import type { Peer } from "../../../engine/observe/peer-routes.ts";
+import { nameOf, valueOf, type DiscoveredMember } from "./discovered-member.ts";
+import { urlsIn } from "../../../engine/observe/settings/urls.ts";
+import { initialMembers } from "../../../cluster-file/flags/initial-cluster.ts";
 
 /** Also those on the same machine. */
 export const otherPeers = ({ members }: Spec, member: MemberSpec): Peer[] =>

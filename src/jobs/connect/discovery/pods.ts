@@ -1,9 +1,9 @@
 /** Which pods of etcd are kubeadm's, and why others are not adopted. Pure. */
 import { posix } from "node:path";
-import type { ProcessFact, Reachable } from "../../../adapters/host/host.js";
-import { kubeadmPaths } from "../../../cluster-file/kubeadm.js";
-import { staticPodOf } from "../../../engine/observe/static-pod.js";
-import { valueOf, type DiscoveredMember } from "./discovered-member.js";
+import type { ProcessFact, Reachable } from "../../../adapters/host/host.ts";
+import { kubeadmPaths } from "../../../cluster-file/kubeadm.ts";
+import { staticPodOf } from "../../../engine/observe/static-pod.ts";
+import { valueOf, type DiscoveredMember } from "./discovered-member.ts";
 
 /** The `data-dir` of each. */
 export interface RancherData {

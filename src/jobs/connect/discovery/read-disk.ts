@@ -1,13 +1,13 @@
 /** Reads the member list from the data folder of a member that does not answer. Changes nothing. */
 import { join } from "node:path";
-import type { MemberList } from "../../../cluster-file/member-list.js";
-import type { ListedMember } from "../../../adapters/etcd/cluster.js";
-import { inWorkFolder } from "../../../base/files/work-folder.js";
-import type { MemberFiles } from "../../../data/salvage/member-files.js";
-import { beginsWithRestore, mayHaveWrites } from "../../../engine/copies/copy.js";
-import { raftMembers } from "../../../engine/recovery/raft-members.js";
-import { newestSnapshot } from "../../../engine/recovery/read-files.js";
-import { storeIn } from "../../../engine/recovery/read-store.js";
+import type { MemberList } from "../../../cluster-file/member-list.ts";
+import type { ListedMember } from "../../../adapters/etcd/cluster.ts";
+import { inWorkFolder } from "../../../base/files/work-folder.ts";
+import type { MemberFiles } from "../../../data/salvage/member-files.ts";
+import { beginsWithRestore, mayHaveWrites } from "../../../engine/copies/copy.ts";
+import { raftMembers } from "../../../engine/recovery/raft-members.ts";
+import { newestSnapshot } from "../../../engine/recovery/read-files.ts";
+import { storeIn } from "../../../engine/recovery/read-store.ts";
 
 export interface ListOnDisk extends Pick<MemberList, "hasKeys" | "term" | "isRestored"> {
   readonly members: readonly ListedMember[];

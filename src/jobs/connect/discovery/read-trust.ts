@@ -1,13 +1,13 @@
 /** The certificates with which a member's own machine or container would ask etcd. They stay in memory. */
-import type { Host } from "../../../adapters/host/host.js";
-import { readableCertificates } from "../../../adapters/pki/leaf-certificate.js";
-import { Secret } from "../../../adapters/pki/secret.js";
-import type { Port } from "../../../base/tls/side.js";
-import type { Machines } from "../../../cluster-file/machines.js";
-import type { FoundTrust } from "../../../cluster-file/workload.js";
-import { certificatePathsOf, credentialsOf, type TlsSettings } from "../../../engine/observe/settings/credentials.js";
-import type { DiscoveredMember } from "./discovered-member.js";
-import { tlsSettingsOf } from "./member-certificates.js";
+import type { Host } from "../../../adapters/host/host.ts";
+import { readableCertificates } from "../../../adapters/pki/leaf-certificate.ts";
+import { Secret } from "../../../adapters/pki/secret.ts";
+import type { Port } from "../../../base/tls/side.ts";
+import type { Machines } from "../../../cluster-file/machines.ts";
+import type { FoundTrust } from "../../../cluster-file/workload.ts";
+import { certificatePathsOf, credentialsOf, type TlsSettings } from "../../../engine/observe/settings/credentials.ts";
+import type { DiscoveredMember } from "./discovered-member.ts";
+import { tlsSettingsOf } from "./member-certificates.ts";
 
 type ReadFile = (path: string) => Promise<string | undefined>;
 

@@ -1,19 +1,19 @@
 /** What a machine shows of a member → its description, with the host's paths. Pure. */
 import { posix } from "node:path";
-import type { ProcessFact } from "../../../adapters/host/host.js";
-import { isProxy } from "../../../cluster-file/runs-etcd.js";
-import type { UnsafeData } from "../../../cluster-file/unsafe-data.js";
-import type { Flag, Flags } from "../../../engine/observe/flags.js";
-import type { DefinedStart } from "../../../engine/observe/settings/defined-start.js";
-import { describeMember, type Description } from "../../../engine/observe/settings/describe.js";
-import { movedText, pathsOf, unsafeDataIn, type Directories } from "../../../engine/observe/settings/directories.js";
-import { hostPathOf, mountWith, type Mount } from "../../../engine/observe/settings/mounts.js";
-import { flagsWhere } from "../../../engine/observe/settings/of-command.js";
-import type { LoggedStart, SeenProcess } from "../../../engine/observe/settings/reading.js";
-import { imageIn, withHostPaths } from "../../../engine/observe/static-pod.js";
-import type { InUnit } from "./containers/in-unit.js";
-import { definitionOn, type MachineDefinition } from "./definitions.js";
-import type { Chosen, Reading, Supervisor } from "./discovered-member.js";
+import type { ProcessFact } from "../../../adapters/host/host.ts";
+import { isProxy } from "../../../cluster-file/runs-etcd.ts";
+import type { UnsafeData } from "../../../cluster-file/unsafe-data.ts";
+import type { Flag, Flags } from "../../../engine/observe/flags.ts";
+import type { DefinedStart } from "../../../engine/observe/settings/defined-start.ts";
+import { describeMember, type Description } from "../../../engine/observe/settings/describe.ts";
+import { movedText, pathsOf, unsafeDataIn, type Directories } from "../../../engine/observe/settings/directories.ts";
+import { hostPathOf, mountWith, type Mount } from "../../../engine/observe/settings/mounts.ts";
+import { flagsWhere } from "../../../engine/observe/settings/of-command.ts";
+import type { LoggedStart, SeenProcess } from "../../../engine/observe/settings/reading.ts";
+import { imageIn, withHostPaths } from "../../../engine/observe/static-pod.ts";
+import type { InUnit } from "./containers/in-unit.ts";
+import { definitionOn, type MachineDefinition } from "./definitions.ts";
+import type { Chosen, Reading, Supervisor } from "./discovered-member.ts";
 
 export interface ReadSoFar {
   /** Contents of the host's text files, by path. */

@@ -1,5 +1,5 @@
-import type { EtcdRunners, Host } from "../../../adapters/host/host.js";
-import { isThrowAwayUnit } from "../../../cluster-file/throw-away-unit.js";
+import type { EtcdRunners, Host } from "../../../adapters/host/host.ts";
+import { isThrowAwayUnit } from "../../../cluster-file/throw-away-unit.ts";
 
 /** The units and containers of a host that may run etcd, also those that are stopped. */
 export async function findRunners(host: Host): Promise<EtcdRunners> {

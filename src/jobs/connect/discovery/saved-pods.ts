@@ -1,11 +1,11 @@
 /** Reads the manifests of a control plane: the pods' flags, and what they mount beyond kubeadm's own folders. Pure. */
 import { posix } from "node:path";
-import { yamlIn } from "../../../base/files/yaml.js";
-import { listAt, objectAt, textAt, valueAt, type Json, type JsonObject } from "../../../data/kubernetes/json.js";
-import { commandOfContainer } from "../../../engine/observe/static-pod.js";
-import { knownFlags } from "../../../engine/observe/flags.js";
-import { flagsOfStart } from "../../../engine/observe/member-start.js";
-import { hostPathOf } from "../../../engine/observe/settings/mounts.js";
+import { yamlIn } from "../../../base/files/yaml.ts";
+import { listAt, objectAt, textAt, valueAt, type Json, type JsonObject } from "../../../data/kubernetes/json.ts";
+import { commandOfContainer } from "../../../engine/observe/static-pod.ts";
+import { knownFlags } from "../../../engine/observe/flags.ts";
+import { flagsOfStart } from "../../../engine/observe/member-start.ts";
+import { hostPathOf } from "../../../engine/observe/settings/mounts.ts";
 
 export const programs = ["etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler"] as const;
 

@@ -1,6 +1,6 @@
 /** What systemd would make of a unit's files and specifiers. Pure. */
-import { onSystemd, serviceSection } from "../../../adapters/host/places/systemd/unit-file.js";
-import type { Supervisor } from "./discovered-member.js";
+import { onSystemd, serviceSection } from "../../../adapters/host/places/systemd/unit-file.ts";
+import type { Supervisor } from "./discovered-member.ts";
 
 /** The files that have the values of `%m` and `%H` (systemd.unit(5), "Specifiers"). */
 export const specifierFiles = { machineId: "/etc/machine-id", hostName: "/proc/sys/kernel/hostname" } as const;

@@ -1,8 +1,8 @@
 /** A host as written on the command line: `HOST`, `USER@HOST`, `HOST:PORT`, `[fd00::7]:22`. */
-import type { HostsRequest } from "../../../cluster-file/machines.js";
-import type { HostSpec } from "../../../cluster-file/spec.js";
-import { QuorateError } from "../../../base/errors/errors.js";
-import { userName } from "../../../base/files/user-name.js";
+import type { HostsRequest } from "../../../cluster-file/machines.ts";
+import type { HostSpec } from "../../../cluster-file/spec.ts";
+import { QuorateError } from "../../../base/errors/errors.ts";
+import { userName } from "../../../base/files/user-name.ts";
 
 export type Target = Pick<Extract<HostSpec, { kind: "ssh" }>, "host" | "user" | "port" | "machine">;
 

@@ -1,10 +1,10 @@
 /** The shell scripts that a unit runs before etcd, or in its place. Pure. */
-import { startedBy, type serviceSection } from "../../../adapters/host/places/systemd/unit-file.js";
-import type { Command } from "../../../engine/observe/flags.js";
-import { isShell, looksLikeScript, withoutLaunchers } from "../../../engine/observe/shell/programs.js";
-import { scriptsAmong } from "../../../engine/observe/start-script.js";
-import type { UnitScripts } from "./discovered-member.js";
-import { specifierFiles } from "./stopped-unit.js";
+import { startedBy, type serviceSection } from "../../../adapters/host/places/systemd/unit-file.ts";
+import type { Command } from "../../../engine/observe/flags.ts";
+import { isShell, looksLikeScript, withoutLaunchers } from "../../../engine/observe/shell/programs.ts";
+import { scriptsAmong } from "../../../engine/observe/start-script.ts";
+import type { UnitScripts } from "./discovered-member.ts";
+import { specifierFiles } from "./stopped-unit.ts";
 
 type Texts = Readonly<Record<string, string>>;
 

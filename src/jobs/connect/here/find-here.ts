@@ -1,11 +1,11 @@
 /** Finds the members on the machine on which quorate runs, also those that are down. Changes nothing. */
-import type { EtcdRunners, Host, ProcessFact, Reachable } from "../../../adapters/host/host.js";
-import { QuorateError } from "../../../base/errors/errors.js";
-import type { Chosen } from "../discovery/discovered-member.js";
-import { isStaticPod, manifestOn, etcdDataIn, usualRancherData, type RancherData } from "../discovery/pods.js";
-import { choose } from "../discovery/choose-etcd.js";
-import { observeFirst, searchHost } from "../discovery/read-host.js";
-import type { Target } from "../discovery/target.js";
+import type { EtcdRunners, Host, ProcessFact, Reachable } from "../../../adapters/host/host.ts";
+import { QuorateError } from "../../../base/errors/errors.ts";
+import type { Chosen } from "../discovery/discovered-member.ts";
+import { isStaticPod, manifestOn, etcdDataIn, usualRancherData, type RancherData } from "../discovery/pods.ts";
+import { choose } from "../discovery/choose-etcd.ts";
+import { observeFirst, searchHost } from "../discovery/read-host.ts";
+import type { Target } from "../discovery/target.ts";
 import {
   isOfMember,
   questionAbout,
@@ -13,9 +13,9 @@ import {
   findInContainerUnit,
   isShelved,
   membersIn,
-} from "../discovery/find-member.js";
-import { findRunners } from "../discovery/runners.js";
-import { isProxy } from "../../../cluster-file/runs-etcd.js";
+} from "../discovery/find-member.ts";
+import { findRunners } from "../discovery/runners.ts";
+import { isProxy } from "../../../cluster-file/runs-etcd.ts";
 
 /** What runs a member. k3s has etcd inside its own process. */
 export type Runner = "unit" | "process" | "kubeadm" | "rke2" | "k3s";

@@ -1,18 +1,18 @@
 /** The clusters of this machine, for a command that names none, and the connection to the one that is chosen. */
-import { connectionTo, type ConnectionRequest } from "../../../cluster-file/connection-to.js";
-import type { Connection } from "../../../cluster-file/connection.js";
-import type { WorkloadMember } from "../../../cluster-file/workload.js";
-import { urlsFromOwnHost } from "../../../engine/observe/settings/routes.js";
-import { urlText } from "../../../engine/observe/settings/urls.js";
-import { isRunByUnit } from "../discovery/containers/in-unit.js";
-import { onItsHost } from "../discovery/member-certificates.js";
-import { withOthers } from "../machines/with-others.js";
-import { containersHere } from "../workload/find-workload.js";
-import { passedOverText } from "../workload/passed-over.js";
-import type { FoundHere } from "./find-here.js";
-import { obstacleToRepair } from "./obstacle.js";
-import { memberHere, membersHere, requestFor, usualEndpoint } from "./search.js";
-import { rootNote, settingsNote, titleOfFound } from "./titles.js";
+import { connectionTo, type ConnectionRequest } from "../../../cluster-file/connection-to.ts";
+import type { Connection } from "../../../cluster-file/connection.ts";
+import type { WorkloadMember } from "../../../cluster-file/workload.ts";
+import { urlsFromOwnHost } from "../../../engine/observe/settings/routes.ts";
+import { urlText } from "../../../engine/observe/settings/urls.ts";
+import { isRunByUnit } from "../discovery/containers/in-unit.ts";
+import { onItsHost } from "../discovery/member-certificates.ts";
+import { withOthers } from "../machines/with-others.ts";
+import { containersHere } from "../workload/find-workload.ts";
+import { passedOverText } from "../workload/passed-over.ts";
+import type { FoundHere } from "./find-here.ts";
+import { obstacleToRepair } from "./obstacle.ts";
+import { memberHere, membersHere, requestFor, usualEndpoint } from "./search.ts";
+import { rootNote, settingsNote, titleOfFound } from "./titles.ts";
 
 export interface Choice {
   /** In a sentence. */

@@ -1,13 +1,13 @@
 /** The cluster file that a repair of an earlier release has written when it took a member of this machine over. */
 import { existsSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { openLedger } from "../../../adapters/records/folder-ledger.js";
-import { userStateFolder } from "../../../base/files/user-state-folder.js";
-import { defaultName } from "../../../cluster-file/connection-to.js";
-import { parseJournal } from "../../../engine/apply/journal.js";
-import { valueOf } from "../discovery/discovered-member.js";
-import { hasOwnUnit } from "../machines/on-machine.js";
-import type { FoundHere } from "./find-here.js";
+import { openLedger } from "../../../adapters/records/folder-ledger.ts";
+import { userStateFolder } from "../../../base/files/user-state-folder.ts";
+import { defaultName } from "../../../cluster-file/connection-to.ts";
+import { parseJournal } from "../../../engine/apply/journal.ts";
+import { valueOf } from "../discovery/discovered-member.ts";
+import { hasOwnUnit } from "../machines/on-machine.ts";
+import type { FoundHere } from "./find-here.ts";
 
 /** It may not exist. */
 export function keptFileOf({ id, member }: FoundHere, env: NodeJS.ProcessEnv): string {

@@ -1,6 +1,6 @@
 /** Whether a member of this machine can be repaired where it stands. Pure. */
-import { placementOf, type Obstacle } from "../machines/on-machine.js";
-import type { FoundHere } from "./find-here.js";
+import { placementOf, type Obstacle } from "../machines/on-machine.ts";
+import type { FoundHere } from "./find-here.ts";
 
 /** @returns undefined when it can */
 export function obstacleToRepair(found: FoundHere): Obstacle | "root" | undefined {

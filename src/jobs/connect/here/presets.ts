@@ -5,17 +5,17 @@
 import { readdirSync, statSync } from "node:fs";
 import { dirname, join } from "node:path";
 import * as z from "zod/mini";
-import { QuorateError } from "../../../base/errors/errors.js";
-import { repeating } from "../../../base/errors/advice.js";
-import { mebibyte, readBounded, whyUnreadable } from "../../../base/files/bounded-file.js";
-import { firstYamlIn, yamlIn } from "../../../base/files/yaml.js";
-import { stoppedManifest } from "../../../adapters/host/places/supervisors.js";
-import { serviceSection, startedBy } from "../../../adapters/host/places/systemd/unit-file.js";
-import { kubeadmPaths } from "../../../cluster-file/kubeadm.js";
-import { tidy } from "../../../cluster-file/spec.js";
-import { startIn } from "../../../engine/observe/member-start.js";
-import { usualRancherData, type RancherData } from "../discovery/pods.js";
-import { flagOf, podIn } from "../discovery/saved-pods.js";
+import { QuorateError } from "../../../base/errors/errors.ts";
+import { repeating } from "../../../base/errors/advice.ts";
+import { mebibyte, readBounded, whyUnreadable } from "../../../base/files/bounded-file.ts";
+import { firstYamlIn, yamlIn } from "../../../base/files/yaml.ts";
+import { stoppedManifest } from "../../../adapters/host/places/supervisors.ts";
+import { serviceSection, startedBy } from "../../../adapters/host/places/systemd/unit-file.ts";
+import { kubeadmPaths } from "../../../cluster-file/kubeadm.ts";
+import { tidy } from "../../../cluster-file/spec.ts";
+import { startIn } from "../../../engine/observe/member-start.ts";
+import { usualRancherData, type RancherData } from "../discovery/pods.ts";
+import { flagOf, podIn } from "../discovery/saved-pods.ts";
 
 type Rancher = keyof RancherData;
 

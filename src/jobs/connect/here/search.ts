@@ -1,27 +1,27 @@
 /** The clusters of the machine on which quorate runs. Nothing is changed, and no other machine is dialled. */
 import { connect } from "node:net";
 import { hostname } from "node:os";
-import type { Host } from "../../../adapters/host/host.js";
-import { QuorateError } from "../../../base/errors/errors.js";
-import { isLoopback } from "../../../cluster-file/address.js";
-import type { ConnectionRequest } from "../../../cluster-file/connection-to.js";
-import { inspectFile } from "../../../cluster-file/file-context.js";
-import { metricsListenersOf } from "../../../cluster-file/metrics-urls.js";
-import type { Url } from "../../../cluster-file/resolve/endpoint.js";
-import { urlsFromOwnHost } from "../../../engine/observe/settings/routes.js";
-import { advertisedUrls, urlsIn, urlText } from "../../../engine/observe/settings/urls.js";
-import { settingsOf } from "../../../engine/observe/settings/values.js";
-import { openBareHost } from "../../../world/open-hosts.js";
-import { valueOf, type DiscoveredMember } from "../discovery/discovered-member.js";
-import type { FoundMember } from "../discovery/find-member.js";
-import { clientCredentialsOf, onItsHost } from "../discovery/member-certificates.js";
-import { peersAmong } from "../discovery/peers.js";
-import type { Target } from "../discovery/target.js";
-import { hostWithDeadline } from "../machines/deadline.js";
-import { placementOf } from "../machines/on-machine.js";
-import { recordedMembers, recordsOf } from "../machines/records.js";
-import { findAllHere, findHere, type FoundHere } from "./find-here.js";
-import { findPreset, rancherData } from "./presets.js";
+import type { Host } from "../../../adapters/host/host.ts";
+import { QuorateError } from "../../../base/errors/errors.ts";
+import { isLoopback } from "../../../cluster-file/address.ts";
+import type { ConnectionRequest } from "../../../cluster-file/connection-to.ts";
+import { inspectFile } from "../../../cluster-file/file-context.ts";
+import { metricsListenersOf } from "../../../cluster-file/metrics-urls.ts";
+import type { Url } from "../../../cluster-file/resolve/endpoint.ts";
+import { urlsFromOwnHost } from "../../../engine/observe/settings/routes.ts";
+import { advertisedUrls, urlsIn, urlText } from "../../../engine/observe/settings/urls.ts";
+import { settingsOf } from "../../../engine/observe/settings/values.ts";
+import { openBareHost } from "../../../world/open-hosts.ts";
+import { valueOf, type DiscoveredMember } from "../discovery/discovered-member.ts";
+import type { FoundMember } from "../discovery/find-member.ts";
+import { clientCredentialsOf, onItsHost } from "../discovery/member-certificates.ts";
+import { peersAmong } from "../discovery/peers.ts";
+import type { Target } from "../discovery/target.ts";
+import { hostWithDeadline } from "../machines/deadline.ts";
+import { placementOf } from "../machines/on-machine.ts";
+import { recordedMembers, recordsOf } from "../machines/records.ts";
+import { findAllHere, findHere, type FoundHere } from "./find-here.ts";
+import { findPreset, rancherData } from "./presets.ts";
 
 export const thisMachine = (): Target => ({
   host: hostname(),

@@ -1,6 +1,6 @@
 /** What was found on the machine on which quorate runs. */
-import { valueOf } from "../discovery/discovered-member.js";
-import type { FoundHere } from "./find-here.js";
+import { valueOf } from "../discovery/discovered-member.ts";
+import type { FoundHere } from "./find-here.ts";
 
 /** In a sentence, such as "the unit etcd (member a, not running)". */
 export function titleOfFound(found: FoundHere): string {

@@ -1,10 +1,10 @@
 /** What commands can do with the hosts that `--ssh` has named. Pure. */
-import { connectionFlags } from "../../../cluster-file/connection.js";
-import type { HostsRequest } from "../../../cluster-file/machines.js";
-import type { Access } from "../../../engine/diagnosis/evidence/cluster-evidence.js";
-import { dataFolderOf } from "../discovery/discovered-member.js";
-import type { FoundMember } from "../discovery/find-member.js";
-import { placementOf } from "./on-machine.js";
+import { connectionFlags } from "../../../cluster-file/connection.ts";
+import type { HostsRequest } from "../../../cluster-file/machines.ts";
+import type { Access } from "../../../engine/diagnosis/evidence/cluster-evidence.ts";
+import { dataFolderOf } from "../discovery/discovered-member.ts";
+import type { FoundMember } from "../discovery/find-member.ts";
+import { placementOf } from "./on-machine.ts";
 
 export const sshWords = ({ ssh, unit, become }: HostsRequest): string[] => [
   ...ssh.flatMap((host) => ["--ssh", host]),

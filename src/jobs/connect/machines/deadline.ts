@@ -1,9 +1,9 @@
 /** Hosts for which nobody waits beyond a deadline. What they were asked goes on until they are closed. */
-import type { Host } from "../../../adapters/host/host.js";
-import { QuorateError } from "../../../base/errors/errors.js";
-import { within } from "../../../base/time/within.js";
-import type { HostSpec, Spec } from "../../../cluster-file/spec.js";
-import type { World } from "../../../world/world.js";
+import type { Host } from "../../../adapters/host/host.ts";
+import { QuorateError } from "../../../base/errors/errors.ts";
+import { within } from "../../../base/time/within.ts";
+import type { HostSpec, Spec } from "../../../cluster-file/spec.ts";
+import type { World } from "../../../world/world.ts";
 
 /** With the start of quorate and the judging, the answer comes within 15 s. */
 export const hostDeadlineMs = 11_000;

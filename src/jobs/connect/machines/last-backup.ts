@@ -1,14 +1,14 @@
 /** The newest backup of members that were found. It shows what was there, when no disk and no log does any more. */
-import { QuorateError } from "../../../base/errors/errors.js";
-import type { Connection } from "../../../cluster-file/connection.js";
-import type { MemberList } from "../../../cluster-file/member-list.js";
-import { wasFound } from "../../../cluster-file/target.js";
-import { isStale, type Backup } from "../../../data/backup/backup.js";
-import { readCatalogue } from "../../../data/backup/catalogue.js";
-import { asFailure } from "../../../data/backup/failure.js";
-import { readContext } from "../../../data/backup/fetch.js";
-import type { Store } from "../../../data/backup/store.js";
-import type { BackupWorld } from "../../../world/world.js";
+import { QuorateError } from "../../../base/errors/errors.ts";
+import type { Connection } from "../../../cluster-file/connection.ts";
+import type { MemberList } from "../../../cluster-file/member-list.ts";
+import { wasFound } from "../../../cluster-file/target.ts";
+import { isStale, type Backup } from "../../../data/backup/backup.ts";
+import { readCatalogue } from "../../../data/backup/catalogue.ts";
+import { asFailure } from "../../../data/backup/failure.ts";
+import { readContext } from "../../../data/backup/fetch.ts";
+import type { Store } from "../../../data/backup/store.ts";
+import type { BackupWorld } from "../../../world/world.ts";
 
 export interface NewestBackup {
   readonly backup?: Backup | undefined;

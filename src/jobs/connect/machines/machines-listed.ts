@@ -1,24 +1,24 @@
 /** Completes the members that were found on machines from the member list: their peer URLs, and the other members. */
-import { QuorateError } from "../../../base/errors/errors.js";
-import { again, byHand } from "../../../base/errors/advice.js";
-import type { Connection } from "../../../cluster-file/connection.js";
-import { memberOnMachine, specOfMachines } from "../../../cluster-file/machines-spec.js";
-import type { MachineMember, Machines } from "../../../cluster-file/machines.js";
-import type { MemberList } from "../../../cluster-file/member-list.js";
-import { MemberFiles } from "../../../data/salvage/member-files.js";
-import { defaultPeerUrl } from "../../../engine/members/bootstrapped.js";
-import { valueOf } from "../discovery/discovered-member.js";
-import { readListOnDisk } from "../discovery/read-disk.js";
-import { settingsOf } from "../../../engine/observe/settings/values.js";
-import { listInLastBackup } from "./last-backup.js";
-import { writtenPeerUrl } from "../../../engine/observe/settings/urls.js";
-import { othersIn } from "./other-members.js";
-import { peerUrlOf, type OwnAddresses, type PeerUrlChoice } from "./peer-url.js";
-import { readMemberList } from "./read-member-list.js";
-import { backupsForRepair } from "../../../world/open-backups.js";
-import { openClusterApi } from "../../../world/open.js";
-import type { Placed } from "./on-machine.js";
-import { earlierLists } from "./records.js";
+import { QuorateError } from "../../../base/errors/errors.ts";
+import { again, byHand } from "../../../base/errors/advice.ts";
+import type { Connection } from "../../../cluster-file/connection.ts";
+import { memberOnMachine, specOfMachines } from "../../../cluster-file/machines-spec.ts";
+import type { MachineMember, Machines } from "../../../cluster-file/machines.ts";
+import type { MemberList } from "../../../cluster-file/member-list.ts";
+import { MemberFiles } from "../../../data/salvage/member-files.ts";
+import { defaultPeerUrl } from "../../../engine/members/bootstrapped.ts";
+import { valueOf } from "../discovery/discovered-member.ts";
+import { readListOnDisk } from "../discovery/read-disk.ts";
+import { settingsOf } from "../../../engine/observe/settings/values.ts";
+import { listInLastBackup } from "./last-backup.ts";
+import { writtenPeerUrl } from "../../../engine/observe/settings/urls.ts";
+import { othersIn } from "./other-members.ts";
+import { peerUrlOf, type OwnAddresses, type PeerUrlChoice } from "./peer-url.ts";
+import { readMemberList } from "./read-member-list.ts";
+import { backupsForRepair } from "../../../world/open-backups.ts";
+import { openClusterApi } from "../../../world/open.ts";
+import type { Placed } from "./on-machine.ts";
+import { earlierLists } from "./records.ts";
 
 type OnMachines = Connection & { readonly machines: Machines; readonly records: string };
 

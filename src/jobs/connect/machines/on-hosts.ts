@@ -1,18 +1,18 @@
 /** Finds the members on hosts that were named for ssh, whatever runs them. Changes nothing. */
-import { QuorateError } from "../../../base/errors/errors.js";
-import { defaultName } from "../../../cluster-file/connection-to.js";
-import type { Connection } from "../../../cluster-file/connection.js";
-import type { HostsRequest } from "../../../cluster-file/machines.js";
-import { isHostDown } from "../../../engine/plan/hazards/reach.js";
-import { hostName, machineAt, targetsOf } from "../discovery/target.js";
-import { findMember } from "../discovery/find-member.js";
-import { sshWords } from "./access-over-ssh.js";
-import { openBareHost } from "../../../world/open-hosts.js";
-import type { ClusterOptions } from "../context.js";
-import { findWorkload } from "../workload/find-workload.js";
-import { connectionOnMachines } from "./on-machines.js";
-import type { FoundOnMachine } from "./on-machine.js";
-import { lastSearches } from "./searches.js";
+import { QuorateError } from "../../../base/errors/errors.ts";
+import { defaultName } from "../../../cluster-file/connection-to.ts";
+import type { Connection } from "../../../cluster-file/connection.ts";
+import type { HostsRequest } from "../../../cluster-file/machines.ts";
+import { isHostDown } from "../../../engine/plan/hazards/reach.ts";
+import { hostName, machineAt, targetsOf } from "../discovery/target.ts";
+import { findMember } from "../discovery/find-member.ts";
+import { sshWords } from "./access-over-ssh.ts";
+import { openBareHost } from "../../../world/open-hosts.ts";
+import type { ClusterOptions } from "../context.ts";
+import { findWorkload } from "../workload/find-workload.ts";
+import { connectionOnMachines } from "./on-machines.ts";
+import type { FoundOnMachine } from "./on-machine.ts";
+import { lastSearches } from "./searches.ts";
 
 export interface HostsOptions extends Pick<ClusterOptions, "sudoPassword" | "warn"> {
   readonly env: NodeJS.ProcessEnv;

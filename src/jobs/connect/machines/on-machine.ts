@@ -1,24 +1,24 @@
 /** A member that was found on a machine → its place, its addresses and its data. Pure. */
-import type { Host } from "../../../adapters/host/host.js";
-import { protectedFolders } from "../../../adapters/host/quote.js";
-import { afterMove } from "../../../cluster-file/data-obstacle.js";
-import type { MachineMember } from "../../../cluster-file/machines.js";
-import type { MachinePlace } from "../../../cluster-file/place.js";
-import type { HostSpec } from "../../../cluster-file/spec.js";
-import { stateRoot } from "../../../cluster-file/state-root.js";
-import { lastingClientUrl } from "../../../engine/observe/settings/routes.js";
-import { urlText, usualUrls, writtenPeerUrl } from "../../../engine/observe/settings/urls.js";
-import { settingsOf } from "../../../engine/observe/settings/values.js";
+import type { Host } from "../../../adapters/host/host.ts";
+import { protectedFolders } from "../../../adapters/host/quote.ts";
+import { afterMove } from "../../../cluster-file/data-obstacle.ts";
+import type { MachineMember } from "../../../cluster-file/machines.ts";
+import type { MachinePlace } from "../../../cluster-file/place.ts";
+import type { HostSpec } from "../../../cluster-file/spec.ts";
+import { stateRoot } from "../../../cluster-file/state-root.ts";
+import { lastingClientUrl } from "../../../engine/observe/settings/routes.ts";
+import { urlText, usualUrls, writtenPeerUrl } from "../../../engine/observe/settings/urls.ts";
+import { settingsOf } from "../../../engine/observe/settings/values.ts";
 import {
   dataFolderOf,
   realFolder,
   valueOf,
   walFolderOf,
   type DiscoveredMember,
-} from "../discovery/discovered-member.js";
-import type { FoundMember } from "../discovery/find-member.js";
-import { anchorPathOf, leafPathOf, onItsHost } from "../discovery/member-certificates.js";
-import { kubeadmCertificates } from "../discovery/pods.js";
+} from "../discovery/discovered-member.ts";
+import type { FoundMember } from "../discovery/find-member.ts";
+import { anchorPathOf, leafPathOf, onItsHost } from "../discovery/member-certificates.ts";
+import { kubeadmCertificates } from "../discovery/pods.ts";
 
 /**
  * Why a member has no place. supervisor: quorate cannot stop and start what runs it. managed: quorate has written its

@@ -1,18 +1,18 @@
 /** Members that were found on machines → the connection whose spec repairs them. Changes nothing. */
 import { readFile } from "node:fs/promises";
-import { again, byHand, quorate, repeating } from "../../../base/errors/advice.js";
-import { QuorateError } from "../../../base/errors/errors.js";
-import { isLoopback } from "../../../cluster-file/address.js";
-import type { Connection } from "../../../cluster-file/connection.js";
-import type { HostsRequest, MachineMember, Machines } from "../../../cluster-file/machines.js";
-import { dialable, urlsIn, urlText } from "../../../engine/observe/settings/urls.js";
-import { nameOf } from "../discovery/discovered-member.js";
-import { readBinaryVersion } from "../discovery/read-host.js";
-import { readTrustOn } from "../discovery/read-trust.js";
-import { withMachinesListed } from "./machines-listed.js";
-import { placementOf, type FoundOnMachine, type Obstacle, type Placed } from "./on-machine.js";
-import { withOtherNames } from "./other-names.js";
-import { recordsOf } from "./records.js";
+import { again, byHand, quorate, repeating } from "../../../base/errors/advice.ts";
+import { QuorateError } from "../../../base/errors/errors.ts";
+import { isLoopback } from "../../../cluster-file/address.ts";
+import type { Connection } from "../../../cluster-file/connection.ts";
+import type { HostsRequest, MachineMember, Machines } from "../../../cluster-file/machines.ts";
+import { dialable, urlsIn, urlText } from "../../../engine/observe/settings/urls.ts";
+import { nameOf } from "../discovery/discovered-member.ts";
+import { readBinaryVersion } from "../discovery/read-host.ts";
+import { readTrustOn } from "../discovery/read-trust.ts";
+import { withMachinesListed } from "./machines-listed.ts";
+import { placementOf, type FoundOnMachine, type Obstacle, type Placed } from "./on-machine.ts";
+import { withOtherNames } from "./other-names.ts";
+import { recordsOf } from "./records.ts";
 
 interface MachinesOptions {
   readonly request?: HostsRequest;

@@ -1,9 +1,9 @@
 /** Which members a cluster has besides those that were found. They have no place, and are asked through their API. */
-import { addressIn } from "../../../cluster-file/any-address.js";
-import type { MemberAddresses } from "../../../cluster-file/machines.js";
-import type { MemberEntry } from "../../../cluster-file/member-list.js";
-import { replacedName } from "../../../cluster-file/replaced-member.js";
-import { dialable, urlsIn, urlText } from "../../../engine/observe/settings/urls.js";
+import { addressIn } from "../../../cluster-file/any-address.ts";
+import type { MemberAddresses } from "../../../cluster-file/machines.ts";
+import type { MemberEntry } from "../../../cluster-file/member-list.ts";
+import { replacedName } from "../../../cluster-file/replaced-member.ts";
+import { dialable, urlsIn, urlText } from "../../../engine/observe/settings/urls.ts";
 
 /** A member that was found. */
 export interface Placed extends MemberAddresses {

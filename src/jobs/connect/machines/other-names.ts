@@ -1,10 +1,10 @@
 /** A member that is reached inside its container or on its host's loopback is verified under its certificate's name. */
-import { readableCertificates } from "../../../adapters/pki/leaf-certificate.js";
-import { alternativeNames } from "../../../adapters/pki/pem.js";
-import { covers, namesToMatch } from "../../../base/tls/names.js";
-import { isLoopback } from "../../../cluster-file/address.js";
-import { addressIn } from "../../../cluster-file/any-address.js";
-import type { FoundTrust, ListenerFiles } from "../../../cluster-file/workload.js";
+import { readableCertificates } from "../../../adapters/pki/leaf-certificate.ts";
+import { alternativeNames } from "../../../adapters/pki/pem.ts";
+import { covers, namesToMatch } from "../../../base/tls/names.ts";
+import { isLoopback } from "../../../cluster-file/address.ts";
+import { addressIn } from "../../../cluster-file/any-address.ts";
+import type { FoundTrust, ListenerFiles } from "../../../cluster-file/workload.ts";
 
 interface Listener {
   readonly clientUrl: string;

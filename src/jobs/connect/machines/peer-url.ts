@@ -1,11 +1,11 @@
 /** The peer URL under which a member that was found is repaired. etcd's default is no setting of its owner. Pure. */
-import { isLoopback } from "../../../cluster-file/address.js";
-import { isAnyAddress, isIpHost } from "../../../cluster-file/any-address.js";
-import type { MemberEntry, MemberList } from "../../../cluster-file/member-list.js";
-import type { Url } from "../../../cluster-file/resolve/endpoint.js";
-import { defaultPeerUrl } from "../../../engine/members/bootstrapped.js";
-import { dialable, urlsIn, urlText } from "../../../engine/observe/settings/urls.js";
-import type { Placed } from "./other-members.js";
+import { isLoopback } from "../../../cluster-file/address.ts";
+import { isAnyAddress, isIpHost } from "../../../cluster-file/any-address.ts";
+import type { MemberEntry, MemberList } from "../../../cluster-file/member-list.ts";
+import type { Url } from "../../../cluster-file/resolve/endpoint.ts";
+import { defaultPeerUrl } from "../../../engine/members/bootstrapped.ts";
+import { dialable, urlsIn, urlText } from "../../../engine/observe/settings/urls.ts";
+import type { Placed } from "./other-members.ts";
 
 /** What a member's own host shows of it. */
 export interface OwnAddresses {

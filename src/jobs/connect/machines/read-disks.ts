@@ -1,11 +1,11 @@
 /** Reads the disks of members that were found on hosts, for jobs that otherwise ask only their API. Changes nothing. */
-import type { HostQuestion } from "../../../adapters/host/host.js";
-import type { Connection } from "../../../cluster-file/connection.js";
-import type { MachineMember } from "../../../cluster-file/machines.js";
-import { disksOn } from "../../../engine/observe/disk-room.js";
-import type { DisksByMember } from "../../../engine/observe/member-disk.js";
-import { openBareHost } from "../../../world/open-hosts.js";
-import type { ClusterOptions } from "../context.js";
+import type { HostQuestion } from "../../../adapters/host/host.ts";
+import type { Connection } from "../../../cluster-file/connection.ts";
+import type { MachineMember } from "../../../cluster-file/machines.ts";
+import { disksOn } from "../../../engine/observe/disk-room.ts";
+import type { DisksByMember } from "../../../engine/observe/member-disk.ts";
+import { openBareHost } from "../../../world/open-hosts.ts";
+import type { ClusterOptions } from "../context.ts";
 
 /** Never rejects because of a host: its disks then stay unknown. */
 export async function readDisks(

@@ -1,10 +1,10 @@
 /** Reads the sources of the member list for members that were found, and no more of them than the choice needs. */
-import { ifEtcdFails, isProxyListing, type Cluster } from "../../../adapters/etcd/cluster.js";
-import type { MemberAddresses } from "../../../cluster-file/machines.js";
-import type { MemberEntry, MemberList } from "../../../cluster-file/member-list.js";
-import { chooseMemberList } from "../../../engine/members/choose-list.js";
-import { listInAnswer } from "../../../engine/members/of-answer.js";
-import { othersIn } from "./other-members.js";
+import { ifEtcdFails, isProxyListing, type Cluster } from "../../../adapters/etcd/cluster.ts";
+import type { MemberAddresses } from "../../../cluster-file/machines.ts";
+import type { MemberEntry, MemberList } from "../../../cluster-file/member-list.ts";
+import { chooseMemberList } from "../../../engine/members/choose-list.ts";
+import { listInAnswer } from "../../../engine/members/of-answer.ts";
+import { othersIn } from "./other-members.ts";
 
 export interface ListSources {
   readonly placed: readonly [MemberAddresses, ...MemberAddresses[]];

@@ -1,12 +1,12 @@
 /** The operator's records of members that were found on machines. */
 import { hostname } from "node:os";
-import { openLedger } from "../../../adapters/records/folder-ledger.js";
-import { digestOf } from "../../../base/files/digest.js";
-import { clusterFolder } from "../../../base/files/user-state-folder.js";
-import { defaultName } from "../../../cluster-file/connection-to.js";
-import { initialMembers } from "../../../cluster-file/flags/initial-cluster.js";
-import type { MemberEntry, MemberList } from "../../../cluster-file/member-list.js";
-import type { MachineMember } from "../../../cluster-file/machines.js";
+import { openLedger } from "../../../adapters/records/folder-ledger.ts";
+import { digestOf } from "../../../base/files/digest.ts";
+import { clusterFolder } from "../../../base/files/user-state-folder.ts";
+import { defaultName } from "../../../cluster-file/connection-to.ts";
+import { initialMembers } from "../../../cluster-file/flags/initial-cluster.ts";
+import type { MemberEntry, MemberList } from "../../../cluster-file/member-list.ts";
+import type { MachineMember } from "../../../cluster-file/machines.ts";
 
 /** They belong to the member's place, since a restore gives the cluster another ID. The directory may not exist. */
 export function recordsOf({ place: { machine }, state }: MachineMember, env: NodeJS.ProcessEnv): string {

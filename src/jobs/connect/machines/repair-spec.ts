@@ -1,12 +1,12 @@
 /** The spec with which the members of a target are repaired. */
-import { QuorateError } from "../../../base/errors/errors.js";
-import { repeating } from "../../../base/errors/advice.js";
-import type { Connection } from "../../../cluster-file/connection.js";
-import { specOfMachines } from "../../../cluster-file/machines-spec.js";
-import { needsHosts } from "../../../cluster-file/needs-hosts.js";
-import type { Spec } from "../../../cluster-file/spec.js";
-import { clusterTargetOf } from "../../../cluster-file/target.js";
-import { specOfWorkload } from "../../../cluster-file/workload-spec.js";
+import { QuorateError } from "../../../base/errors/errors.ts";
+import { repeating } from "../../../base/errors/advice.ts";
+import type { Connection } from "../../../cluster-file/connection.ts";
+import { specOfMachines } from "../../../cluster-file/machines-spec.ts";
+import { needsHosts } from "../../../cluster-file/needs-hosts.ts";
+import type { Spec } from "../../../cluster-file/spec.ts";
+import { clusterTargetOf } from "../../../cluster-file/target.ts";
+import { specOfWorkload } from "../../../cluster-file/workload-spec.ts";
 
 /** @throws QuorateError E_NEEDS_HOSTS for endpoints; E_ADOPT_*, E_DATA_ELSEWHERE, E_NOT_ROOT */
 export async function repairSpecOf(connection: Connection, env: NodeJS.ProcessEnv): Promise<Spec> {
@@ -17,15 +17,15 @@ export async function repairSpecOf(connection: Connection, env: NodeJS.ProcessEn
   if (target.kind === "endpoints" || records === undefined) throw needsHosts(file);
   if (target.kind === "machines") return specOfMachines(connection, target.machines, records);
   const spec = specOfWorkload(connection, target.workload, records);
-  await (await import("./unit-owner.js")).demandNoUnit(target.workload);
+  await (await import("./unit-owner.ts")).demandNoUnit(target.workload);
   return spec;
 }
 
 async function specOfThisMachine(connection: Connection, id: string, env: NodeJS.ProcessEnv): Promise<Spec> {
-  const { memberHere, onThisMachine } = await import("../here/search.js");
-  const { connectionOnMachines, obstacleError } = await import("./on-machines.js");
-  const { titleOfFound } = await import("../here/titles.js");
-  const { obstacleToRepair } = await import("../here/obstacle.js");
+  const { memberHere, onThisMachine } = await import("../here/search.ts");
+  const { connectionOnMachines, obstacleError } = await import("./on-machines.ts");
+  const { titleOfFound } = await import("../here/titles.ts");
+  const { obstacleToRepair } = await import("../here/obstacle.ts");
   const here = await memberHere(id);
   const obstacle = obstacleToRepair(here);
   if (obstacle === "root")

@@ -1,6 +1,6 @@
 /** What the search on named hosts has read there, for an examination that follows at once. */
-import type { HostsRequest } from "../../../cluster-file/machines.js";
-import type { FoundMember } from "../discovery/find-member.js";
+import type { HostsRequest } from "../../../cluster-file/machines.ts";
+import type { FoundMember } from "../discovery/find-member.ts";
 
 /** By the JSON text of their targets, since several hosts may differ only in their ports. */
 export type FoundMembers = ReadonlyMap<string, FoundMember>;

@@ -1,13 +1,13 @@
 /** A container that a unit runs must be stopped through that unit, which would start it again during a repair. */
-import { adviceWord } from "../../../base/errors/advice.js";
-import { QuorateError } from "../../../base/errors/errors.js";
-import type { EnginePlace, Workload } from "../../../cluster-file/workload.js";
-import { controlsContainer, isRunByUnit } from "../discovery/containers/in-unit.js";
-import { findRunners } from "../discovery/runners.js";
-import { hostWithDeadline } from "./deadline.js";
-import { isShelved, readUnit } from "../discovery/find-member.js";
-import { openBareHost } from "../../../world/open-hosts.js";
-import { thisMachine } from "../here/search.js";
+import { adviceWord } from "../../../base/errors/advice.ts";
+import { QuorateError } from "../../../base/errors/errors.ts";
+import type { EnginePlace, Workload } from "../../../cluster-file/workload.ts";
+import { controlsContainer, isRunByUnit } from "../discovery/containers/in-unit.ts";
+import { findRunners } from "../discovery/runners.ts";
+import { hostWithDeadline } from "./deadline.ts";
+import { isShelved, readUnit } from "../discovery/find-member.ts";
+import { openBareHost } from "../../../world/open-hosts.ts";
+import { thisMachine } from "../here/search.ts";
 
 /** @throws QuorateError E_ADOPT_KEEPER, or the error of a host */
 export async function demandNoUnit({ members }: Workload): Promise<void> {

@@ -1,4 +1,4 @@
-import type { QuorateError } from "../../../base/errors/errors.js";
+import type { QuorateError } from "../../../base/errors/errors.ts";
 
 /** The error's message as a clause about a host whose name stands before it already. */
 export function whyOf(error: QuorateError, name: string): string {

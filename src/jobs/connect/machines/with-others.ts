@@ -1,19 +1,19 @@
 /** Completes the members that were found in containers from the member list: their peer URLs, and the other members. */
-import { addressIn } from "../../../cluster-file/any-address.js";
-import type { Connection } from "../../../cluster-file/connection.js";
-import { initialPeerUrl } from "../../../cluster-file/flags/listed-peer-url.js";
-import type { MemberAddresses } from "../../../cluster-file/machines.js";
-import type { MemberEntry, MemberList } from "../../../cluster-file/member-list.js";
-import { addressesOf } from "../../../cluster-file/workload-spec.js";
-import type { Workload, WorkloadMember } from "../../../cluster-file/workload.js";
-import { chooseMemberList } from "../../../engine/members/choose-list.js";
-import { listInLastBackup } from "./last-backup.js";
-import { othersIn } from "./other-members.js";
-import { peerUrlOf } from "./peer-url.js";
-import { readMemberList } from "./read-member-list.js";
-import { openBackups } from "../../../world/open-backups.js";
-import { openClusterApi } from "../../../world/open.js";
-import { earlierLists } from "./records.js";
+import { addressIn } from "../../../cluster-file/any-address.ts";
+import type { Connection } from "../../../cluster-file/connection.ts";
+import { initialPeerUrl } from "../../../cluster-file/flags/listed-peer-url.ts";
+import type { MemberAddresses } from "../../../cluster-file/machines.ts";
+import type { MemberEntry, MemberList } from "../../../cluster-file/member-list.ts";
+import { addressesOf } from "../../../cluster-file/workload-spec.ts";
+import type { Workload, WorkloadMember } from "../../../cluster-file/workload.ts";
+import { chooseMemberList } from "../../../engine/members/choose-list.ts";
+import { listInLastBackup } from "./last-backup.ts";
+import { othersIn } from "./other-members.ts";
+import { peerUrlOf } from "./peer-url.ts";
+import { readMemberList } from "./read-member-list.ts";
+import { openBackups } from "../../../world/open-backups.ts";
+import { openClusterApi } from "../../../world/open.ts";
+import { earlierLists } from "./records.ts";
 
 /** No member is asked where the definitions have every peer URL, and no earlier list names a member that is missing. */
 export async function withOthers(connection: Connection): Promise<Connection> {

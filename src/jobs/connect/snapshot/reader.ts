@@ -1,5 +1,5 @@
-import type { InputAccess } from "../../../data/backup/unpack/input.js";
-import type { ClusterOptions } from "../context.js";
+import type { InputAccess } from "../../../data/backup/unpack/input.ts";
+import type { ClusterOptions } from "../context.ts";
 
 /** Where a relative path starts, and the keys for an encrypted file. A `Context` is one. */
 export interface Reader {
@@ -9,5 +9,5 @@ export interface Reader {
 
 export const inputAccessOf = ({ options }: Reader): InputAccess => ({
   keys: options.vaults,
-  openBucket: async (spec) => (await import("../../../world/open-backups.js")).openSnapshotBucket(spec),
+  openBucket: async (spec) => (await import("../../../world/open-backups.ts")).openSnapshotBucket(spec),
 });

@@ -1,16 +1,16 @@
 /** Opens the file that a job's options name. */
-import type { Mend } from "../../../data/backup/unpack/choose-database.js";
-import { inputAt } from "../../../data/backup/unpack/input.js";
-import { readInPlace } from "../../../data/backup/unpack/read-in-place.js";
-import type { OpenDatabase } from "../../../data/keys/open-database.js";
-import { inFileWork } from "../../run/job.js";
-import { inputAccessOf, type Reader } from "./reader.js";
-import { demandOneSource, type ReadingChoice } from "./source-choice.js";
+import type { Mend } from "../../../data/backup/unpack/choose-database.ts";
+import { inputAt } from "../../../data/backup/unpack/input.ts";
+import { readInPlace } from "../../../data/backup/unpack/read-in-place.ts";
+import type { OpenDatabase } from "../../../data/keys/open-database.ts";
+import { inFileWork } from "../../run/job.ts";
+import { inputAccessOf, type Reader } from "./reader.ts";
+import { demandOneSource, type ReadingChoice } from "./source-choice.ts";
 
 /** About half a second of SHA-256 on a processor that has no instructions for it. */
 const quickBytes = 128 * 2 ** 20;
 
-const mend: Mend = async (...files) => (await import("../../../data/salvage/mend-files.js")).mendFiles(...files);
+const mend: Mend = async (...files) => (await import("../../../data/salvage/mend-files.ts")).mendFiles(...files);
 
 /** @param path absolute, or relative to `cwd` @throws QuorateError E_SNAPSHOT_FILE; the errors of `work` */
 export async function withSnapshotFile<T>(

@@ -1,7 +1,7 @@
 /** Where a job takes its data from. */
-import { QuorateError } from "../../../base/errors/errors.js";
-import type { Moment } from "../../../data/archive/moment.js";
-import type { JobOptions } from "../../run/job.js";
+import { QuorateError } from "../../../base/errors/errors.ts";
+import type { Moment } from "../../../data/archive/moment.ts";
+import type { JobOptions } from "../../run/job.ts";
 
 /** A backup, or with `revision` or `time` a moment in its archive. */
 export interface BackupChoice extends Pick<Moment, "revision" | "time"> {

@@ -1,11 +1,11 @@
-import { inWorkFolder } from "../../../base/files/work-folder.js";
-import { explainedDamage } from "../../../data/backup/unpack/explained.js";
-import { inputAt } from "../../../data/backup/unpack/input.js";
-import { withoutHostAdvice } from "../../../data/backup/unpack/log-beyond.js";
-import { unpackSnapshot, type UnpackedSnapshot } from "../../../data/backup/unpack/unpack-snapshot.js";
-import { inFileWork } from "../../run/job.js";
-import { inputAccessOf, type Reader } from "./reader.js";
-import type { ReadingChoice } from "./source-choice.js";
+import { inWorkFolder } from "../../../base/files/work-folder.ts";
+import { explainedDamage } from "../../../data/backup/unpack/explained.ts";
+import { inputAt } from "../../../data/backup/unpack/input.ts";
+import { withoutHostAdvice } from "../../../data/backup/unpack/log-beyond.ts";
+import { unpackSnapshot, type UnpackedSnapshot } from "../../../data/backup/unpack/unpack-snapshot.ts";
+import { inFileWork } from "../../run/job.ts";
+import { inputAccessOf, type Reader } from "./reader.ts";
+import type { ReadingChoice } from "./source-choice.ts";
 
 /** Call `work` with a file that etcd's tools accept. @throws QuorateError E_SNAPSHOT_FILE; the errors of `work` */
 export const withUnpacked = <T>(

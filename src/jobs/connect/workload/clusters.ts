@@ -1,7 +1,7 @@
 /** Which of the containers that were found are the members of one cluster. Pure. */
-import type { ContainerStart } from "./read-start.js";
-import type { SwarmTask } from "../../../cluster-file/swarm-task.js";
-import { initialMembers } from "../../../cluster-file/flags/initial-cluster.js";
+import type { ContainerStart } from "./read-start.ts";
+import type { SwarmTask } from "../../../cluster-file/swarm-task.ts";
+import { initialMembers } from "../../../cluster-file/flags/initial-cluster.ts";
 
 export interface ContainerCluster {
   /** That of its StatefulSet, its project, its stack or its first container. */

@@ -1,18 +1,18 @@
 /** The containers of one cluster → a connection. */
-import { Secret } from "../../../adapters/pki/secret.js";
-import { clusterFolder } from "../../../base/files/user-state-folder.js";
-import type { Port } from "../../../base/tls/side.js";
-import { qualifiedHelperImage, usualHelperImage } from "../../../cluster-file/busybox-image.js";
-import type { Connection } from "../../../cluster-file/connection.js";
-import type { UserLogin } from "../../../cluster-file/login.js";
-import { isRepairable } from "../../../cluster-file/workload-spec.js";
-import type { FoundTrust, Workload, WorkloadRequest } from "../../../cluster-file/workload.js";
-import { readTrustBy } from "../discovery/read-trust.js";
-import { withOtherNames } from "../machines/other-names.js";
-import { containerName, taskAt, type ContainerCluster } from "./clusters.js";
-import { membersOf } from "./members.js";
-import type { ContainerStart } from "./read-start.js";
-import { projectOf, recordsKeyOf } from "./records-key.js";
+import { Secret } from "../../../adapters/pki/secret.ts";
+import { clusterFolder } from "../../../base/files/user-state-folder.ts";
+import type { Port } from "../../../base/tls/side.ts";
+import { qualifiedHelperImage, usualHelperImage } from "../../../cluster-file/busybox-image.ts";
+import type { Connection } from "../../../cluster-file/connection.ts";
+import type { UserLogin } from "../../../cluster-file/login.ts";
+import { isRepairable } from "../../../cluster-file/workload-spec.ts";
+import type { FoundTrust, Workload, WorkloadRequest } from "../../../cluster-file/workload.ts";
+import { readTrustBy } from "../discovery/read-trust.ts";
+import { withOtherNames } from "../machines/other-names.ts";
+import { containerName, taskAt, type ContainerCluster } from "./clusters.ts";
+import { membersOf } from "./members.ts";
+import type { ContainerStart } from "./read-start.ts";
+import { projectOf, recordsKeyOf } from "./records-key.ts";
 
 /** @throws QuorateError E_CONTAINER */
 export async function connectionOf(

@@ -1,17 +1,17 @@
 /** Finds the members of a cluster in pods, or in containers of Docker or Podman. Changes nothing. */
-import type { FoundContainer, PassedOver } from "../../../adapters/host/host.js";
-import { adviceWord } from "../../../base/errors/advice.js";
-import { QuorateError } from "../../../base/errors/errors.js";
-import type { Connection } from "../../../cluster-file/connection.js";
-import { lastingNameOf } from "../../../cluster-file/swarm-task.js";
-import type { EngineAccess, WorkloadRequest } from "../../../cluster-file/workload.js";
-import { targetOf } from "../discovery/target.js";
-import { clustersOf, containerName, undecidedProjects, type ContainerCluster } from "./clusters.js";
-import { connectionOf, selectionOf, titleOf } from "./connection.js";
-import { readStart, type ContainerStart } from "./read-start.js";
-import { searchEngines, searchPods } from "../../../world/open-workload.js";
-import { areListedTogether, withOthers } from "../machines/with-others.js";
-import { passedOverText } from "./passed-over.js";
+import type { FoundContainer, PassedOver } from "../../../adapters/host/host.ts";
+import { adviceWord } from "../../../base/errors/advice.ts";
+import { QuorateError } from "../../../base/errors/errors.ts";
+import type { Connection } from "../../../cluster-file/connection.ts";
+import { lastingNameOf } from "../../../cluster-file/swarm-task.ts";
+import type { EngineAccess, WorkloadRequest } from "../../../cluster-file/workload.ts";
+import { targetOf } from "../discovery/target.ts";
+import { clustersOf, containerName, undecidedProjects, type ContainerCluster } from "./clusters.ts";
+import { connectionOf, selectionOf, titleOf } from "./connection.ts";
+import { readStart, type ContainerStart } from "./read-start.ts";
+import { searchEngines, searchPods } from "../../../world/open-workload.ts";
+import { areListedTogether, withOthers } from "../machines/with-others.ts";
+import { passedOverText } from "./passed-over.ts";
 
 export interface SearchOptions {
   /** For kubectl, docker and ssh. */

@@ -1,17 +1,17 @@
 /** Containers and their settings → members, with their ports and the places of their data. Pure. */
-import { readableCertificates } from "../../../adapters/pki/leaf-certificate.js";
-import { QuorateError } from "../../../base/errors/errors.js";
-import { versionOfImage } from "../../../base/versions/image.js";
-import { tidy } from "../../../cluster-file/spec.js";
-import type { WorkloadMember } from "../../../cluster-file/workload.js";
-import { defaultPeerUrl } from "../../../engine/members/bootstrapped.js";
-import type { Flags } from "../../../engine/observe/flags.js";
-import { listenersOf } from "../../../engine/observe/settings/container-listeners.js";
-import { movedText, pathsOf, unsafeDataIn } from "../../../engine/observe/settings/directories.js";
-import { mountWith } from "../../../engine/observe/settings/mounts.js";
-import { repeatedFlagsOf } from "../../../engine/observe/settings/values.js";
-import { containerName, taskAt } from "./clusters.js";
-import type { ContainerStart } from "./read-start.js";
+import { readableCertificates } from "../../../adapters/pki/leaf-certificate.ts";
+import { QuorateError } from "../../../base/errors/errors.ts";
+import { versionOfImage } from "../../../base/versions/image.ts";
+import { tidy } from "../../../cluster-file/spec.ts";
+import type { WorkloadMember } from "../../../cluster-file/workload.ts";
+import { defaultPeerUrl } from "../../../engine/members/bootstrapped.ts";
+import type { Flags } from "../../../engine/observe/flags.ts";
+import { listenersOf } from "../../../engine/observe/settings/container-listeners.ts";
+import { movedText, pathsOf, unsafeDataIn } from "../../../engine/observe/settings/directories.ts";
+import { mountWith } from "../../../engine/observe/settings/mounts.ts";
+import { repeatedFlagsOf } from "../../../engine/observe/settings/values.ts";
+import { containerName, taskAt } from "./clusters.ts";
+import type { ContainerStart } from "./read-start.ts";
 
 /** @throws QuorateError E_CONTAINER when two members cannot be told apart */
 export function membersOf(starts: readonly ContainerStart[]): WorkloadMember[] {

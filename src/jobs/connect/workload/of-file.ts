@@ -1,6 +1,6 @@
 /** A connection file that names pods or containers, in place of endpoints. */
-import type { Connection } from "../../../cluster-file/connection.js";
-import type { SearchOptions } from "./find-workload.js";
+import type { Connection } from "../../../cluster-file/connection.ts";
+import type { SearchOptions } from "./find-workload.ts";
 
 /**
  * Finds the members that the file means. Every other connection is returned as it is.
@@ -9,7 +9,7 @@ import type { SearchOptions } from "./find-workload.js";
 export async function withMembersFound(ofFile: Connection, options: SearchOptions): Promise<Connection> {
   const { sought, login, ...written } = ofFile;
   if (sought === undefined) return ofFile;
-  const { findWorkload } = await import("./find-workload.js");
+  const { findWorkload } = await import("./find-workload.ts");
   const found = await findWorkload(sought, { ...options, login: login ?? {} });
   return {
     ...found,

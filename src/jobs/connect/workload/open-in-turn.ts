@@ -1,14 +1,14 @@
 /** A check opens the volumes of serving members one at a time, so that harm which no place foresaw costs no quorum. */
-import { EtcdError } from "../../../adapters/etcd/cluster.js";
-import { byHand, quorate } from "../../../base/errors/advice.js";
-import { QuorateError } from "../../../base/errors/errors.js";
-import type { Connection } from "../../../cluster-file/connection.js";
-import { proveCommit } from "../../../engine/observe/commit.js";
-import { deadlineOf } from "../../../engine/observe/health.js";
-import { questionAbout } from "../../../engine/observe/question.js";
-import type { HostSite } from "../../../world/upkeep-world.js";
-import type { ConnectionWorld } from "../../../world/world.js";
-import { hasPlace } from "../../../cluster-file/target.js";
+import { EtcdError } from "../../../adapters/etcd/cluster.ts";
+import { byHand, quorate } from "../../../base/errors/advice.ts";
+import { QuorateError } from "../../../base/errors/errors.ts";
+import type { Connection } from "../../../cluster-file/connection.ts";
+import { proveCommit } from "../../../engine/observe/commit.ts";
+import { deadlineOf } from "../../../engine/observe/health.ts";
+import { questionAbout } from "../../../engine/observe/question.ts";
+import type { HostSite } from "../../../world/upkeep-world.ts";
+import type { ConnectionWorld } from "../../../world/world.ts";
+import { hasPlace } from "../../../cluster-file/target.ts";
 
 /** @returns the ID of the member's present start; undefined unless it commits a proposal */
 export type ServingStart = (member: string) => Promise<string | undefined>;

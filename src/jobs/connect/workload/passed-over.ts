@@ -1,5 +1,5 @@
 /** What a search that has found nothing says about the rest. Pure. */
-import type { PassedOver } from "../../../adapters/host/host.js";
+import type { PassedOver } from "../../../adapters/host/host.ts";
 
 const mostNamed = 5;
 

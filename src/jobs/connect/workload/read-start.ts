@@ -1,15 +1,15 @@
 /** Reads how a container starts etcd: its command, its variables, its scripts and files, and its log. */
 import { posix } from "node:path";
-import type { FoundContainer } from "../../../adapters/host/host.js";
-import { readableCertificates } from "../../../adapters/pki/leaf-certificate.js";
-import type { OwnersStart } from "../../../cluster-file/start-script.js";
-import type { WorkloadMember } from "../../../cluster-file/workload.js";
-import { loggedStartIn } from "../../../engine/diagnosis/evidence/log/digest/logged-start.js";
-import { describeMember, type Description } from "../../../engine/observe/settings/describe.js";
-import { definitionOfContainer, isBitnami } from "../../../engine/observe/settings/of-container.js";
-import type { Definition, LoggedStart } from "../../../engine/observe/settings/reading.js";
-import { settingsOf, type Settings } from "../../../engine/observe/settings/values.js";
-import { readScripts, type Scripts } from "../../../engine/observe/start-script.js";
+import type { FoundContainer } from "../../../adapters/host/host.ts";
+import { readableCertificates } from "../../../adapters/pki/leaf-certificate.ts";
+import type { OwnersStart } from "../../../cluster-file/start-script.ts";
+import type { WorkloadMember } from "../../../cluster-file/workload.ts";
+import { loggedStartIn } from "../../../engine/diagnosis/evidence/log/digest/logged-start.ts";
+import { describeMember, type Description } from "../../../engine/observe/settings/describe.ts";
+import { definitionOfContainer, isBitnami } from "../../../engine/observe/settings/of-container.ts";
+import type { Definition, LoggedStart } from "../../../engine/observe/settings/reading.ts";
+import { settingsOf, type Settings } from "../../../engine/observe/settings/values.ts";
+import { readScripts, type Scripts } from "../../../engine/observe/start-script.ts";
 
 export interface ContainerStart {
   readonly found: FoundContainer;

@@ -1,14 +1,14 @@
 /** The name of a workload's records and backups. Two clusters with the same names have the same ID too. */
 import { readdir } from "node:fs/promises";
-import { recordedProjects } from "../../../adapters/records/project-records.js";
-import { digestOf } from "../../../base/files/digest.js";
-import { clusterFolder, clustersFolder } from "../../../base/files/user-state-folder.js";
-import type { ProjectPlace } from "../../../cluster-file/compose-project.js";
-import { lastingNameOf, taskNamed } from "../../../cluster-file/swarm-task.js";
-import { readLastTaken } from "../../../data/backup/last-taken.js";
-import { namePattern } from "../../../data/backup/manifest.js";
-import { nameInKey } from "../../../data/backup/namesakes.js";
-import { containerName, taskAt, type ContainerCluster } from "./clusters.js";
+import { recordedProjects } from "../../../adapters/records/project-records.ts";
+import { digestOf } from "../../../base/files/digest.ts";
+import { clusterFolder, clustersFolder } from "../../../base/files/user-state-folder.ts";
+import type { ProjectPlace } from "../../../cluster-file/compose-project.ts";
+import { lastingNameOf, taskNamed } from "../../../cluster-file/swarm-task.ts";
+import { readLastTaken } from "../../../data/backup/last-taken.ts";
+import { namePattern } from "../../../data/backup/manifest.ts";
+import { nameInKey } from "../../../data/backup/namesakes.ts";
+import { containerName, taskAt, type ContainerCluster } from "./clusters.ts";
 
 /** @returns undefined unless Compose has made the containers on the first one's machine */
 export function projectOf({ starts }: ContainerCluster): ProjectPlace | undefined {

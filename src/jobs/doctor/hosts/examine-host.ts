@@ -1,14 +1,14 @@
 /** Examines the host of one member, wherever that member is known from. Nothing is changed. */
-import type { Host, HostAction, HostSample } from "../../../adapters/host/host.js";
-import { QuorateError } from "../../../base/errors/errors.js";
-import type { Clock } from "../../../base/time/clock.js";
-import { logFileOf } from "../../../engine/observe/settings/values.js";
-import { whyOf } from "../../connect/machines/why.js";
-import type { SamplingEnd } from "../sampling-end.js";
-import { examinedHostOf } from "./examined-host.js";
-import { readHostData } from "./host-data.js";
-import type { Answers, ExaminedHost, HostSubject } from "./host-subject.js";
-import { startFiles } from "./start-files.js";
+import type { Host, HostAction, HostSample } from "../../../adapters/host/host.ts";
+import { QuorateError } from "../../../base/errors/errors.ts";
+import type { Clock } from "../../../base/time/clock.ts";
+import { logFileOf } from "../../../engine/observe/settings/values.ts";
+import { whyOf } from "../../connect/machines/why.ts";
+import type { SamplingEnd } from "../sampling-end.ts";
+import { examinedHostOf } from "./examined-host.ts";
+import { readHostData } from "./host-data.ts";
+import type { Answers, ExaminedHost, HostSubject } from "./host-subject.ts";
+import { startFiles } from "./start-files.ts";
 
 export interface HostOptions {
   /** How far back logs are read; an hour by default. */

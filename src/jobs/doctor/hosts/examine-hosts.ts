@@ -1,22 +1,22 @@
 /** Examines the hosts of a cluster file. */
-import type { Reachable } from "../../../adapters/host/host.js";
-import { restarters, supervisorOf } from "../../../adapters/host/places/supervisors.js";
-import type { MemberSpec, Spec } from "../../../cluster-file/spec.js";
-import { placeOf } from "../../../cluster-file/target.js";
-import type { Flags } from "../../../engine/observe/flags.js";
-import { startOf, type MemberStart } from "../../../engine/observe/member-start.js";
-import { isNewMember } from "../../../engine/observe/new-member.js";
-import { withSource } from "../../../engine/observe/observe-source.js";
-import { hidden, overridesOf, type Override } from "../../../engine/observe/overrides.js";
-import { presentData } from "../../../engine/observe/present-data.js";
-import { questionFor } from "../../../engine/observe/question.js";
-import { flagsWhere } from "../../../engine/observe/settings/of-command.js";
-import type { World } from "../../../world/world.js";
-import { otherPeers } from "../../connect/discovery/peers.js";
-import { withHostDeadline } from "../../connect/machines/deadline.js";
-import { whyOf } from "../../connect/machines/why.js";
-import { examineHost, unreachedHost, type HostOptions } from "./examine-host.js";
-import type { ExaminedHost, HostSubject } from "./host-subject.js";
+import type { Reachable } from "../../../adapters/host/host.ts";
+import { restarters, supervisorOf } from "../../../adapters/host/places/supervisors.ts";
+import type { MemberSpec, Spec } from "../../../cluster-file/spec.ts";
+import { placeOf } from "../../../cluster-file/target.ts";
+import type { Flags } from "../../../engine/observe/flags.ts";
+import { startOf, type MemberStart } from "../../../engine/observe/member-start.ts";
+import { isNewMember } from "../../../engine/observe/new-member.ts";
+import { withSource } from "../../../engine/observe/observe-source.ts";
+import { hidden, overridesOf, type Override } from "../../../engine/observe/overrides.ts";
+import { presentData } from "../../../engine/observe/present-data.ts";
+import { questionFor } from "../../../engine/observe/question.ts";
+import { flagsWhere } from "../../../engine/observe/settings/of-command.ts";
+import type { World } from "../../../world/world.ts";
+import { otherPeers } from "../../connect/discovery/peers.ts";
+import { withHostDeadline } from "../../connect/machines/deadline.ts";
+import { whyOf } from "../../connect/machines/why.ts";
+import { examineHost, unreachedHost, type HostOptions } from "./examine-host.ts";
+import type { ExaminedHost, HostSubject } from "./host-subject.ts";
 
 /**
  * All hosts in parallel, with three round trips each, and more for the files of a member that is down. Changes nothing.

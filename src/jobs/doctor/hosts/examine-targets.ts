@@ -1,25 +1,25 @@
 /** Examines hosts that are in no cluster file. */
-import type { Host } from "../../../adapters/host/host.js";
-import { QuorateError } from "../../../base/errors/errors.js";
-import type { Clock } from "../../../base/time/clock.js";
-import { within } from "../../../base/time/within.js";
-import { memberOnMachine, serviceOf } from "../../../cluster-file/machines-spec.js";
-import type { ClusterEvidence, SourceReport } from "../../../engine/diagnosis/evidence/cluster-evidence.js";
-import { unfinishedIn } from "../../../engine/diagnosis/evidence/compared.js";
-import type { Peer } from "../../../engine/observe/peer-routes.js";
-import { questionAbout } from "../../../engine/observe/question.js";
-import { recoveryPath } from "../../../engine/observe/recovery-record.js";
-import { restoreRecordPath } from "../../../engine/observe/restore-record.js";
-import type { DiscoveredMember } from "../../connect/discovery/discovered-member.js";
-import { findMember, type FoundMember } from "../../connect/discovery/find-member.js";
-import { peersAmong } from "../../connect/discovery/peers.js";
-import type { Target } from "../../connect/discovery/target.js";
-import { placementOf } from "../../connect/machines/on-machine.js";
-import { whyOf } from "../../connect/machines/why.js";
-import { examineHost, unreachedHost, type HostOptions } from "./examine-host.js";
-import type { ExaminedHost } from "./host-subject.js";
-import { prepareTrial } from "./prepare-trial.js";
-import { certificatesOfFound, subjectOfFound } from "./found-subject.js";
+import type { Host } from "../../../adapters/host/host.ts";
+import { QuorateError } from "../../../base/errors/errors.ts";
+import type { Clock } from "../../../base/time/clock.ts";
+import { within } from "../../../base/time/within.ts";
+import { memberOnMachine, serviceOf } from "../../../cluster-file/machines-spec.ts";
+import type { ClusterEvidence, SourceReport } from "../../../engine/diagnosis/evidence/cluster-evidence.ts";
+import { unfinishedIn } from "../../../engine/diagnosis/evidence/compared.ts";
+import type { Peer } from "../../../engine/observe/peer-routes.ts";
+import { questionAbout } from "../../../engine/observe/question.ts";
+import { recoveryPath } from "../../../engine/observe/recovery-record.ts";
+import { restoreRecordPath } from "../../../engine/observe/restore-record.ts";
+import type { DiscoveredMember } from "../../connect/discovery/discovered-member.ts";
+import { findMember, type FoundMember } from "../../connect/discovery/find-member.ts";
+import { peersAmong } from "../../connect/discovery/peers.ts";
+import type { Target } from "../../connect/discovery/target.ts";
+import { placementOf } from "../../connect/machines/on-machine.ts";
+import { whyOf } from "../../connect/machines/why.ts";
+import { examineHost, unreachedHost, type HostOptions } from "./examine-host.ts";
+import type { ExaminedHost } from "./host-subject.ts";
+import { prepareTrial } from "./prepare-trial.ts";
+import { certificatesOfFound, subjectOfFound } from "./found-subject.ts";
 
 export interface TargetHost {
   readonly target: Target;

@@ -1,24 +1,24 @@
 /** Turns the answers of a host into evidence. Pure. */
-import type { LogPart, Reachable, Route } from "../../../adapters/host/host.js";
-import { namesText } from "../../../base/errors/advice.js";
-import { count } from "../../../base/errors/count.js";
-import type { SourceReport } from "../../../engine/diagnosis/evidence/cluster-evidence.js";
+import type { LogPart, Reachable, Route } from "../../../adapters/host/host.ts";
+import { namesText } from "../../../base/errors/advice.ts";
+import { count } from "../../../base/errors/count.ts";
+import type { SourceReport } from "../../../engine/diagnosis/evidence/cluster-evidence.ts";
 import type {
   DialEvidence,
   LimitEvidence,
   ProcessEvidence,
   ReachedHost,
-} from "../../../engine/diagnosis/evidence/host-evidence.js";
-import { diskOf, limitsOf, loadOf, processOf, type Samples } from "../../../engine/diagnosis/evidence/host-rates.js";
-import { hungDiskOf } from "../../../engine/observe/hung-disk.js";
-import type { Peer } from "../../../engine/observe/peer-routes.js";
-import type { Answers, ExaminedHost, HostSubject } from "./host-subject.js";
-import { logsSince, logWindow, type LogWindow } from "./log-window.js";
-import { ownLogBegins } from "./own-log.js";
-import { areFromFile, repeatedFlagsOf, settingsOf } from "../../../engine/observe/settings/values.js";
-import { changesOf } from "./start-files.js";
-import { configurationFileOf } from "../../../engine/observe/flags.js";
-import { flagsOfStart } from "../../../engine/observe/member-start.js";
+} from "../../../engine/diagnosis/evidence/host-evidence.ts";
+import { diskOf, limitsOf, loadOf, processOf, type Samples } from "../../../engine/diagnosis/evidence/host-rates.ts";
+import { hungDiskOf } from "../../../engine/observe/hung-disk.ts";
+import type { Peer } from "../../../engine/observe/peer-routes.ts";
+import type { Answers, ExaminedHost, HostSubject } from "./host-subject.ts";
+import { logsSince, logWindow, type LogWindow } from "./log-window.ts";
+import { ownLogBegins } from "./own-log.ts";
+import { areFromFile, repeatedFlagsOf, settingsOf } from "../../../engine/observe/settings/values.ts";
+import { changesOf } from "./start-files.ts";
+import { configurationFileOf } from "../../../engine/observe/flags.ts";
+import { flagsOfStart } from "../../../engine/observe/member-start.ts";
 
 export function examinedHostOf(subject: HostSubject, answers: Answers, windowMs: number, now: number): ExaminedHost {
   const { name, pid, observed } = subject;

@@ -1,13 +1,13 @@
 /** What is to be examined of a member that was found on a host. Pure. */
-import type { ContainerFact, Reachable } from "../../../adapters/host/host.js";
-import type { ServedEvidence } from "../../../engine/diagnosis/evidence/api-evidence.js";
-import { described } from "../../../engine/diagnosis/evidence/certificates.js";
-import type { Peer } from "../../../engine/observe/peer-routes.js";
-import { dataPlaceOf, nameOf, type DiscoveredMember } from "../../connect/discovery/discovered-member.js";
-import type { FoundMember } from "../../connect/discovery/find-member.js";
-import { logSourceOf } from "../../connect/discovery/log-source.js";
-import { anchorsOf, leafOf, roles } from "../../connect/discovery/member-certificates.js";
-import type { HostSubject } from "./host-subject.js";
+import type { ContainerFact, Reachable } from "../../../adapters/host/host.ts";
+import type { ServedEvidence } from "../../../engine/diagnosis/evidence/api-evidence.ts";
+import { described } from "../../../engine/diagnosis/evidence/certificates.ts";
+import type { Peer } from "../../../engine/observe/peer-routes.ts";
+import { dataPlaceOf, nameOf, type DiscoveredMember } from "../../connect/discovery/discovered-member.ts";
+import type { FoundMember } from "../../connect/discovery/find-member.ts";
+import { logSourceOf } from "../../connect/discovery/log-source.ts";
+import { anchorsOf, leafOf, roles } from "../../connect/discovery/member-certificates.ts";
+import type { HostSubject } from "./host-subject.ts";
 
 export function subjectOfFound({ member, observed }: FoundMember, peers: readonly Peer[]): HostSubject {
   const name = nameOf(member);

@@ -1,16 +1,16 @@
 /** A member's data folder, seen through its host. The files are read only while nothing runs on them. */
 import { join } from "node:path";
-import type { Host } from "../../../adapters/host/host.js";
-import { QuorateError } from "../../../base/errors/errors.js";
-import { inWorkFolder } from "../../../base/files/work-folder.js";
-import type { DataPlace } from "../../../data/salvage/folders.js";
-import { MemberFiles } from "../../../data/salvage/member-files.js";
-import type { SourceReport } from "../../../engine/diagnosis/evidence/cluster-evidence.js";
-import type { DataEvidence, FilesEvidence } from "../../../engine/diagnosis/evidence/data-evidence.js";
-import { filesEvidence } from "../../../engine/recovery/files-evidence.js";
-import { hostWithDeadline, noGrace } from "../../connect/machines/deadline.js";
-import type { ExaminedHost, HostSubject } from "./host-subject.js";
-import { whyOf } from "../../connect/machines/why.js";
+import type { Host } from "../../../adapters/host/host.ts";
+import { QuorateError } from "../../../base/errors/errors.ts";
+import { inWorkFolder } from "../../../base/files/work-folder.ts";
+import type { DataPlace } from "../../../data/salvage/folders.ts";
+import { MemberFiles } from "../../../data/salvage/member-files.ts";
+import type { SourceReport } from "../../../engine/diagnosis/evidence/cluster-evidence.ts";
+import type { DataEvidence, FilesEvidence } from "../../../engine/diagnosis/evidence/data-evidence.ts";
+import { filesEvidence } from "../../../engine/recovery/files-evidence.ts";
+import { hostWithDeadline, noGrace } from "../../connect/machines/deadline.ts";
+import type { ExaminedHost, HostSubject } from "./host-subject.ts";
+import { whyOf } from "../../connect/machines/why.ts";
 
 type HostData = Pick<ExaminedHost, "id" | "clusterId" | "data" | "sources">;
 

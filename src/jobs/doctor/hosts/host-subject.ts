@@ -1,15 +1,15 @@
 /** What is known of a member's host before and after its examination. Types only. */
-import type { HostLogs, HostSample, LogSource, Reachable, Route } from "../../../adapters/host/host.js";
-import type { DataPlace } from "../../../data/salvage/folders.js";
-import type { MemberEvidence, SourceReport } from "../../../engine/diagnosis/evidence/cluster-evidence.js";
+import type { HostLogs, HostSample, LogSource, Reachable, Route } from "../../../adapters/host/host.ts";
+import type { DataPlace } from "../../../data/salvage/folders.ts";
+import type { MemberEvidence, SourceReport } from "../../../engine/diagnosis/evidence/cluster-evidence.ts";
 import type {
   HostEvidence,
   LimitEvidence,
   SupervisorEvidence,
-} from "../../../engine/diagnosis/evidence/host-evidence.js";
-import type { Flags } from "../../../engine/observe/flags.js";
-import type { Trial } from "../../../engine/observe/settings/edits/trial.js";
-import type { Peer } from "../../../engine/observe/peer-routes.js";
+} from "../../../engine/diagnosis/evidence/host-evidence.ts";
+import type { Flags } from "../../../engine/observe/flags.ts";
+import type { Trial } from "../../../engine/observe/settings/edits/trial.ts";
+import type { Peer } from "../../../engine/observe/peer-routes.ts";
 
 /** A member as a first observation of its host has found it. */
 export interface HostSubject {

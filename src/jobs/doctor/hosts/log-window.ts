@@ -1,5 +1,5 @@
 /** Which lines of a member's log are judged. Pure. */
-import type { HostLogs } from "../../../adapters/host/host.js";
+import type { HostLogs } from "../../../adapters/host/host.ts";
 
 const zonedTime = /\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(?:\.\d+)?(?:Z|[+-]\d\d:?\d\d)/;
 

@@ -1,6 +1,6 @@
 /** What a new member's unit has logged before quorate wrote it is of an earlier cluster. Pure. */
-import type { FileChange } from "../../../adapters/host/host.js";
-import type { HostSubject } from "./host-subject.js";
+import type { FileChange } from "../../../adapters/host/host.ts";
+import type { HostSubject } from "./host-subject.ts";
 
 /**
  * @param changes undefined when the host was not sampled

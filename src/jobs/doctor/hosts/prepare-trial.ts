@@ -1,22 +1,22 @@
 /** Reads what a trial of edits needs of a member's host: its program, its past starts, and its data. Changes nothing. */
 import { posix } from "node:path";
-import type { Host, HostQuestion, Reachable } from "../../../adapters/host/host.js";
-import { ifQuorateError } from "../../../base/errors/errors.js";
-import { pastStartsIn } from "../../../engine/diagnosis/evidence/past-starts.js";
-import { placesToSee } from "../../../engine/observe/settings/edits/good-start.js";
-import type { DefinitionFile } from "../../../engine/observe/settings/edits/in-memory.js";
-import { nextStartAfter } from "../../../engine/observe/settings/edits/next-start.js";
-import { filesToSee } from "../../../engine/observe/settings/edits/questions.js";
-import type { PastStart, SeenPlace, Trial } from "../../../engine/observe/settings/edits/trial.js";
-import { hasMistakes } from "../../../engine/observe/settings/edits/try-edits.js";
-import { bare } from "../../../engine/observe/settings/edits/written.js";
-import { hostPathOf } from "../../../engine/observe/settings/mounts.js";
-import { logFileOf } from "../../../engine/observe/settings/values.js";
-import type { DiscoveredMember } from "../../connect/discovery/discovered-member.js";
-import type { FoundMember } from "../../connect/discovery/find-member.js";
-import { logSourceOf } from "../../connect/discovery/log-source.js";
-import { isPlainPath, observeBare, readNextVersion } from "../../connect/discovery/read-host.js";
-import { trialOfFound } from "./trial-of-found.js";
+import type { Host, HostQuestion, Reachable } from "../../../adapters/host/host.ts";
+import { ifQuorateError } from "../../../base/errors/errors.ts";
+import { pastStartsIn } from "../../../engine/diagnosis/evidence/past-starts.ts";
+import { placesToSee } from "../../../engine/observe/settings/edits/good-start.ts";
+import type { DefinitionFile } from "../../../engine/observe/settings/edits/in-memory.ts";
+import { nextStartAfter } from "../../../engine/observe/settings/edits/next-start.ts";
+import { filesToSee } from "../../../engine/observe/settings/edits/questions.ts";
+import type { PastStart, SeenPlace, Trial } from "../../../engine/observe/settings/edits/trial.ts";
+import { hasMistakes } from "../../../engine/observe/settings/edits/try-edits.ts";
+import { bare } from "../../../engine/observe/settings/edits/written.ts";
+import { hostPathOf } from "../../../engine/observe/settings/mounts.ts";
+import { logFileOf } from "../../../engine/observe/settings/values.ts";
+import type { DiscoveredMember } from "../../connect/discovery/discovered-member.ts";
+import type { FoundMember } from "../../connect/discovery/find-member.ts";
+import { logSourceOf } from "../../connect/discovery/log-source.ts";
+import { isPlainPath, observeBare, readNextVersion } from "../../connect/discovery/read-host.ts";
+import { trialOfFound } from "./trial-of-found.ts";
 
 const mostPlaces = 5;
 

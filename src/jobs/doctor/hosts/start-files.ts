@@ -1,8 +1,8 @@
 /** The files that a member reads at its start, and their last changes. Pure. */
 import { posix } from "node:path";
-import type { FileChange } from "../../../adapters/host/host.js";
-import type { ChangesEvidence } from "../../../engine/diagnosis/evidence/host-evidence.js";
-import type { HostSubject } from "./host-subject.js";
+import type { FileChange } from "../../../adapters/host/host.ts";
+import type { ChangesEvidence } from "../../../engine/diagnosis/evidence/host-evidence.ts";
+import type { HostSubject } from "./host-subject.ts";
 
 type Subject = Pick<HostSubject, "pid" | "place" | "flags" | "definitions" | "newUnit">;
 

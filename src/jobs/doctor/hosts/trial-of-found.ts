@@ -1,11 +1,11 @@
 /** The files of a member that was found, and their reader, for a trial of edits. Pure. */
-import { isCutOff } from "../../../adapters/host/places/systemd/environment-file.js";
-import { distance } from "../../../cluster-file/text/nearest.js";
-import type { DefinitionFile, FileForm } from "../../../engine/observe/settings/edits/in-memory.js";
-import type { Trial } from "../../../engine/observe/settings/edits/trial.js";
-import type { FoundMember } from "../../connect/discovery/find-member.js";
-import { filesOf } from "../../connect/discovery/stopped-unit.js";
-import { hasOwnUnit } from "../../connect/machines/on-machine.js";
+import { isCutOff } from "../../../adapters/host/places/systemd/environment-file.ts";
+import { distance } from "../../../cluster-file/text/nearest.ts";
+import type { DefinitionFile, FileForm } from "../../../engine/observe/settings/edits/in-memory.ts";
+import type { Trial } from "../../../engine/observe/settings/edits/trial.ts";
+import type { FoundMember } from "../../connect/discovery/find-member.ts";
+import { filesOf } from "../../connect/discovery/stopped-unit.ts";
+import { hasOwnUnit } from "../../connect/machines/on-machine.ts";
 
 /** @returns undefined unless its definition is in files, and all of them were read whole */
 export function trialOfFound({ member, observed, definition }: FoundMember): Trial | undefined {

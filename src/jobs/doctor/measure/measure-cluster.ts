@@ -1,19 +1,19 @@
 /** Measures the hosts of a cluster file, whether a cluster runs on them or not, or else a folder of this machine. */
-import type { Host, Reachable } from "../../../adapters/host/host.js";
-import { parseSize } from "../../../cluster-file/quantities.js";
-import type { MemberSpec, Spec } from "../../../cluster-file/spec.js";
-import { peersOf } from "../../../engine/observe/peer-routes.js";
-import { questionFor } from "../../../engine/observe/question.js";
-import { adviceFor, platformKeeps } from "../../../platforms/of-cluster.js";
-import type { World } from "../../../world/world.js";
-import { hostWithDeadline, withHostDeadline } from "../../connect/machines/deadline.js";
-import { settingsOf, type Settings } from "../../../engine/observe/settings/values.js";
-import { whyOf } from "../../connect/machines/why.js";
-import { measureDisk, measureRoundTrips, writeBytes } from "./measure-host.js";
-import type { DiskMeasurement, MeasureFailure, Measurement, RoundTripMeasurement, Proposal } from "./measurement.js";
-import { proposeQuota, proposeTimeouts, type Room } from "./propose.js";
-import { withSetting } from "./with-setting.js";
-import { startOf } from "../../../engine/observe/member-start.js";
+import type { Host, Reachable } from "../../../adapters/host/host.ts";
+import { parseSize } from "../../../cluster-file/quantities.ts";
+import type { MemberSpec, Spec } from "../../../cluster-file/spec.ts";
+import { peersOf } from "../../../engine/observe/peer-routes.ts";
+import { questionFor } from "../../../engine/observe/question.ts";
+import { adviceFor, platformKeeps } from "../../../platforms/of-cluster.ts";
+import type { World } from "../../../world/world.ts";
+import { hostWithDeadline, withHostDeadline } from "../../connect/machines/deadline.ts";
+import { settingsOf, type Settings } from "../../../engine/observe/settings/values.ts";
+import { whyOf } from "../../connect/machines/why.ts";
+import { measureDisk, measureRoundTrips, writeBytes } from "./measure-host.ts";
+import type { DiskMeasurement, MeasureFailure, Measurement, RoundTripMeasurement, Proposal } from "./measurement.ts";
+import { proposeQuota, proposeTimeouts, type Room } from "./propose.ts";
+import { withSetting } from "./with-setting.ts";
+import { startOf } from "../../../engine/observe/member-start.ts";
 
 type Result = DiskMeasurement | RoundTripMeasurement | MeasureFailure;
 

@@ -1,9 +1,9 @@
 /** Measures the disk and the network of one host. A host that fails is a part of the answer. */
-import type { DiskTimes, Host, HostAction, RoundTrips } from "../../../adapters/host/host.js";
-import { QuorateError } from "../../../base/errors/errors.js";
-import type { Peer } from "../../../engine/observe/peer-routes.js";
-import { whyOf } from "../../connect/machines/why.js";
-import type { DiskMeasurement, MeasureFailure, Percentiles, RoundTripMeasurement } from "./measurement.js";
+import type { DiskTimes, Host, HostAction, RoundTrips } from "../../../adapters/host/host.ts";
+import { QuorateError } from "../../../base/errors/errors.ts";
+import type { Peer } from "../../../engine/observe/peer-routes.ts";
+import { whyOf } from "../../connect/machines/why.ts";
+import type { DiskMeasurement, MeasureFailure, Percentiles, RoundTripMeasurement } from "./measurement.ts";
 
 /** The mean size of a write to the log of a Kubernetes cluster, which the usual test with fio takes too. */
 export const writeBytes = 2_300;

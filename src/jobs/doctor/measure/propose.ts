@@ -1,7 +1,7 @@
 /** The timeouts and the quota that fit the measured hosts. Pure. */
-import { size } from "../../../base/files/size-text.js";
-import { formatSize } from "../../../cluster-file/quantities.js";
-import type { Measurement, Proposal } from "./measurement.js";
+import { size } from "../../../base/files/size-text.ts";
+import { formatSize } from "../../../cluster-file/quantities.ts";
+import type { Measurement, Proposal } from "./measurement.ts";
 
 /** What one member has for its database. */
 export interface Room {

@@ -1,6 +1,6 @@
 /** Sets one of etcd's settings in the text of a cluster file, and leaves every other character as it is. Pure. */
 import { isMap, isScalar, type Node, type Pair, type YAMLMap } from "yaml";
-import { parseYaml } from "../../../base/files/yaml.js";
+import { parseYaml } from "../../../base/files/yaml.ts";
 
 /** @returns undefined when the file has something else on the way to it, such as an alias */
 export function withSetting(text: string, setting: string, value: string): string | undefined {

@@ -1,8 +1,8 @@
 /** What the clients of one workload share. */
-import type { CallOptions, KeyClient } from "../../../adapters/etcd/keys/api.js";
-import type { Endpoints } from "./endpoints.js";
-import { persist, type Persisted, type Persistence } from "./persist.js";
-import type { Recorder } from "./recorder.js";
+import type { CallOptions, KeyClient } from "../../../adapters/etcd/keys/api.ts";
+import type { Endpoints } from "./endpoints.ts";
+import { persist, type Persisted, type Persistence } from "./persist.ts";
+import type { Recorder } from "./recorder.ts";
 
 export interface ClientSet {
   readonly endpoints: Endpoints;

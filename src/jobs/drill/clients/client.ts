@@ -1,5 +1,5 @@
-import type { ListedMember, Member } from "../../../adapters/etcd/cluster.js";
-import type { KeyClient } from "../../../adapters/etcd/keys/api.js";
+import type { ListedMember, Member } from "../../../adapters/etcd/cluster.ts";
+import type { KeyClient } from "../../../adapters/etcd/keys/api.ts";
 
 /** What the clients of a workload need of one endpoint. Deadlines are milliseconds. */
 export interface WorkloadClient extends KeyClient {

@@ -2,8 +2,8 @@
  * The endpoints of an ordinary client: one connection to each, shared by all requests. They are used in turn. One that
  * does not answer is skipped until it answers a check in the background. The list is refreshed from etcd's member list.
  */
-import type { WorkloadClient } from "./client.js";
-import { EtcdError } from "../../../adapters/etcd/cluster.js";
+import type { WorkloadClient } from "./client.ts";
+import { EtcdError } from "../../../adapters/etcd/cluster.ts";
 
 export interface EndpointsOptions {
   /** URLs to start with, and to fall back to. */

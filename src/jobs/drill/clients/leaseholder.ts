@@ -1,6 +1,6 @@
 /** Keeps a lease alive. etcd would delete the lease's key if the lease ever expired. */
-import { pause, request, type ClientSet } from "./client-set.js";
-import { leaseKey } from "./keys.js";
+import { pause, request, type ClientSet } from "./client-set.ts";
+import { leaseKey } from "./keys.ts";
 
 /** Milliseconds between keep-alives: with the usual TTL, four in a row may fail. */
 const interval = 2_000;

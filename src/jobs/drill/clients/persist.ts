@@ -1,9 +1,9 @@
 /** A request of an ordinary client with retries: short attempts, each at another endpoint, until a timeout. */
-import type { CallOptions, KeyClient } from "../../../adapters/etcd/keys/api.js";
-import { EtcdError } from "../../../adapters/etcd/cluster.js";
-import { etcdErrorName } from "../../../adapters/etcd/keys/error-names.js";
-import type { Retry } from "../history.js";
-import type { Endpoint, Endpoints } from "./endpoints.js";
+import type { CallOptions, KeyClient } from "../../../adapters/etcd/keys/api.ts";
+import { EtcdError } from "../../../adapters/etcd/cluster.ts";
+import { etcdErrorName } from "../../../adapters/etcd/keys/error-names.ts";
+import type { Retry } from "../history.ts";
+import type { Endpoint, Endpoints } from "./endpoints.ts";
 
 /** Milliseconds. */
 export interface Persistence {

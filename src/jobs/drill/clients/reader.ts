@@ -1,8 +1,8 @@
 /** Reads the keys one after the other, with linearizable reads. */
-import type { KeyClient } from "../../../adapters/etcd/keys/api.js";
-import type { Read } from "../history.js";
-import { atPace, request, revisionNumber, type ClientSet } from "./client-set.js";
-import { unpadded } from "./keys.js";
+import type { KeyClient } from "../../../adapters/etcd/keys/api.ts";
+import type { Read } from "../history.ts";
+import { atPace, request, revisionNumber, type ClientSet } from "./client-set.ts";
+import { unpadded } from "./keys.ts";
 
 /** @param keys at least one; each reader starts at another one. */
 export function read(set: ClientSet, name: string, keys: readonly string[], offset: number): Promise<void> {

@@ -2,13 +2,13 @@
  * Watches all keys with a prefix. Whenever the stream breaks, it resumes at another endpoint after the last revision
  * that it saw.
  */
-import { CompactedError, type WatchBatch } from "../../../adapters/etcd/keys/api.js";
-import { prefixEnd } from "../../../adapters/etcd/keys/bytes.js";
-import { EtcdError } from "../../../adapters/etcd/cluster.js";
-import type { WatchEvent } from "../history.js";
-import { pause, revisionNumber, type ClientSet } from "./client-set.js";
-import type { Endpoint } from "./endpoints.js";
-import { unpadded } from "./keys.js";
+import { CompactedError, type WatchBatch } from "../../../adapters/etcd/keys/api.ts";
+import { prefixEnd } from "../../../adapters/etcd/keys/bytes.ts";
+import { EtcdError } from "../../../adapters/etcd/cluster.ts";
+import type { WatchEvent } from "../history.ts";
+import { pause, revisionNumber, type ClientSet } from "./client-set.ts";
+import type { Endpoint } from "./endpoints.ts";
+import { unpadded } from "./keys.ts";
 
 /** Milliseconds to wait before resuming at another endpoint. */
 const resumePause = 20;

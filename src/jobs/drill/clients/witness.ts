@@ -2,11 +2,11 @@
  * Sends linearizable reads to one member, and waits long for each. Ordinary clients give up on a frozen member, so only
  * these reads are in its queue when it wakes.
  */
-import { EtcdError } from "../../../adapters/etcd/cluster.js";
-import { witnessName } from "../history.js";
-import { pause, type ClientSet } from "./client-set.js";
-import type { Endpoint } from "./endpoints.js";
-import { resultOf } from "./reader.js";
+import { EtcdError } from "../../../adapters/etcd/cluster.ts";
+import { witnessName } from "../history.ts";
+import { pause, type ClientSet } from "./client-set.ts";
+import type { Endpoint } from "./endpoints.ts";
+import { resultOf } from "./reader.ts";
 
 export interface WitnessOptions {
   readonly url: string;

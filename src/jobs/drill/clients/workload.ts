@@ -1,21 +1,21 @@
 /** Runs ordinary clients on a cluster, and records everything that they do. */
 import { setMaxListeners } from "node:events";
-import { QuorateError } from "../../../base/errors/errors.js";
-import { prefixEnd } from "../../../adapters/etcd/keys/bytes.js";
-import { compare, op } from "../../../adapters/etcd/keys/txn.js";
-import type { WorkloadClient } from "./client.js";
-import type { History, Stored } from "../history.js";
-import { judge } from "../oracle/judge.js";
-import { controlName, type Limits, type Verdict } from "../verdict.js";
-import { pause, request, revisionNumber, type ClientSet } from "./client-set.js";
-import { Endpoints } from "./endpoints.js";
-import { ownKeys, ownPrefix, padded, sharedKey, sharedPrefix, unpadded } from "./keys.js";
-import { holdLease } from "./leaseholder.js";
-import { read } from "./reader.js";
-import { Recorder } from "./recorder.js";
-import { watch, type Watcher } from "./watcher.js";
-import { witness, type WitnessOptions } from "./witness.js";
-import { write, writeLast } from "./writer.js";
+import { QuorateError } from "../../../base/errors/errors.ts";
+import { prefixEnd } from "../../../adapters/etcd/keys/bytes.ts";
+import { compare, op } from "../../../adapters/etcd/keys/txn.ts";
+import type { WorkloadClient } from "./client.ts";
+import type { History, Stored } from "../history.ts";
+import { judge } from "../oracle/judge.ts";
+import { controlName, type Limits, type Verdict } from "../verdict.ts";
+import { pause, request, revisionNumber, type ClientSet } from "./client-set.ts";
+import { Endpoints } from "./endpoints.ts";
+import { ownKeys, ownPrefix, padded, sharedKey, sharedPrefix, unpadded } from "./keys.ts";
+import { holdLease } from "./leaseholder.ts";
+import { read } from "./reader.ts";
+import { Recorder } from "./recorder.ts";
+import { watch, type Watcher } from "./watcher.ts";
+import { witness, type WitnessOptions } from "./witness.ts";
+import { write, writeLast } from "./writer.ts";
 
 export interface WorkloadOptions {
   /** Client URLs of all members. Called whenever they are needed, so the result may change. */

@@ -2,9 +2,9 @@
  * Writes increasing values, each exactly once. A transaction writes a value only if its key holds a smaller one. If it
  * is sent again, or arrives late, it changes nothing, and its answer shows whether the value was written.
  */
-import { compare, op } from "../../../adapters/etcd/keys/txn.js";
-import { atPace, request, revisionNumber, type ClientSet } from "./client-set.js";
-import { keysOfWrite, lastValue, padded, unpadded, valueOf } from "./keys.js";
+import { compare, op } from "../../../adapters/etcd/keys/txn.ts";
+import { atPace, request, revisionNumber, type ClientSet } from "./client-set.ts";
+import { keysOfWrite, lastValue, padded, unpadded, valueOf } from "./keys.ts";
 
 export function write(set: ClientSet, name: string): Promise<void> {
   return atPace(set, async (sequence) => {

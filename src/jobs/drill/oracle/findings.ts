@@ -1,5 +1,5 @@
 /** Collects errors in a history: their number, and a few examples of each kind. */
-import type { Finding, FindingKind } from "../verdict.js";
+import type { Finding, FindingKind } from "../verdict.ts";
 
 const examplesKept = 5;
 

@@ -1,11 +1,11 @@
 /** Checks a history by replaying the state revision by revision. Pure. */
-import { count } from "../../../base/errors/count.js";
-import type { History, Stored, WatchRecord } from "../history.js";
-import { defaultLimits, type IntervalFigures, type Limits, type Verdict } from "../verdict.js";
-import { Findings } from "./findings.js";
-import { heldAt, logOf, type Entry, type Log } from "./log.js";
-import { checkOrder } from "./order.js";
-import { compare, gapsOf, intervalFigures, stallIn } from "./stall.js";
+import { count } from "../../../base/errors/count.ts";
+import type { History, Stored, WatchRecord } from "../history.ts";
+import { defaultLimits, type IntervalFigures, type Limits, type Verdict } from "../verdict.ts";
+import { Findings } from "./findings.ts";
+import { heldAt, logOf, type Entry, type Log } from "./log.ts";
+import { checkOrder } from "./order.ts";
+import { compare, gapsOf, intervalFigures, stallIn } from "./stall.ts";
 
 /** @param given limits that differ from the defaults */
 export function judge(history: History, given: Partial<Limits> = {}): Verdict {

@@ -2,8 +2,8 @@
  * The order of all writes, by the revision that etcd gave them. The revision of a write of unknown outcome is known if
  * a read, a watch, or the final read of all keys has seen it.
  */
-import type { History, Write } from "../history.js";
-import type { Findings } from "./findings.js";
+import type { History, Write } from "../history.ts";
+import type { Findings } from "./findings.ts";
 
 /** A value of a key, and the revision of its write. */
 export interface Entry {

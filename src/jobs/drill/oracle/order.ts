@@ -3,9 +3,9 @@
  * began show a revision that the store had reached: the operation's answer must not have an older one, and a write must
  * have a newer one.
  */
-import type { History } from "../history.js";
-import type { Findings } from "./findings.js";
-import type { Log } from "./log.js";
+import type { History } from "../history.ts";
+import type { Findings } from "./findings.ts";
+import type { Log } from "./log.ts";
 
 /** What the check needs to know of an operation. */
 interface Point {

@@ -1,6 +1,6 @@
 /** The longest times without an acknowledged write. */
-import type { History, Interval } from "../history.js";
-import { changeName, controlName, type Comparison, type IntervalFigures, type Stall } from "../verdict.js";
+import type { History, Interval } from "../history.ts";
+import { changeName, controlName, type Comparison, type IntervalFigures, type Stall } from "../verdict.ts";
 
 /** A time without an acknowledgement, of all writers or of one. */
 interface Gap {

@@ -1,13 +1,13 @@
 /** How a client logs in: as a user of the cluster file, by its certificate or with that user's password. */
-import { asEtcdError } from "../../../adapters/etcd/cluster.js";
-import { etcdErrorName } from "../../../adapters/etcd/keys/error-names.js";
-import type { Hidden } from "../../../adapters/pki/passwords.js";
-import { byHand, quorate } from "../../../base/errors/advice.js";
-import { QuorateError } from "../../../base/errors/errors.js";
-import type { Spec } from "../../../cluster-file/spec.js";
-import type { World } from "../../../world/world.js";
-import type { ClientSettings } from "../../../cluster-file/clients/client-kind.js";
-import { missingLines, type NeededUser } from "../../../cluster-file/needed-user.js";
+import { asEtcdError } from "../../../adapters/etcd/cluster.ts";
+import { etcdErrorName } from "../../../adapters/etcd/keys/error-names.ts";
+import type { Hidden } from "../../../adapters/pki/passwords.ts";
+import { byHand, quorate } from "../../../base/errors/advice.ts";
+import { QuorateError } from "../../../base/errors/errors.ts";
+import type { Spec } from "../../../cluster-file/spec.ts";
+import type { World } from "../../../world/world.ts";
+import type { ClientSettings } from "../../../cluster-file/clients/client-kind.ts";
+import { missingLines, type NeededUser } from "../../../cluster-file/needed-user.ts";
 
 /** Without `cluster`, no password is tried. */
 export type LoginWorld = Pick<World, "passwords"> & Partial<Pick<World, "cluster">>;

@@ -1,9 +1,9 @@
 /** What is asked of the export for a client, and what it returns. */
-import { QuorateError } from "../../../base/errors/errors.js";
-import type { ClientKind, ClientName } from "../../../cluster-file/clients/client-kind.js";
-import { clientKinds, isPlainDirectory } from "../../../cluster-file/clients/every-kind.js";
-import { missingLines, type NeededUser } from "../../../cluster-file/needed-user.js";
-import type { Spec } from "../../../cluster-file/spec.js";
+import { QuorateError } from "../../../base/errors/errors.ts";
+import type { ClientKind, ClientName } from "../../../cluster-file/clients/client-kind.ts";
+import { clientKinds, isPlainDirectory } from "../../../cluster-file/clients/every-kind.ts";
+import { missingLines, type NeededUser } from "../../../cluster-file/needed-user.ts";
+import type { Spec } from "../../../cluster-file/spec.ts";
 
 export interface ClientExport {
   readonly client: ClientName;

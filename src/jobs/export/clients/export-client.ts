@@ -1,31 +1,31 @@
 /** Writes the settings of a program that uses the cluster, and a client certificate of its own. */
 import { mkdir } from "node:fs/promises";
 import { join, relative } from "node:path";
-import type { AuthorityOptions } from "../../../adapters/pki/ca.js";
-import { issuedClients } from "../../../adapters/pki/issued-clients.js";
-import { hasKeptClient, issuerOf, keptClient } from "../../../adapters/pki/kept-client.js";
-import { digestPassword } from "../../../adapters/pki/password-digest.js";
-import { byHand, joined } from "../../../base/errors/advice.js";
-import { QuorateError } from "../../../base/errors/errors.js";
-import { quorateText } from "../../../base/errors/instructions.js";
-import { replaceFile } from "../../../base/files/durable-file.js";
-import { entryPattern, ignoreInGit } from "../../../base/files/git-ignore.js";
-import { hasNotice } from "../../../base/files/notice.js";
-import type { ClientKind } from "../../../cluster-file/clients/client-kind.js";
+import type { AuthorityOptions } from "../../../adapters/pki/ca.ts";
+import { issuedClients } from "../../../adapters/pki/issued-clients.ts";
+import { hasKeptClient, issuerOf, keptClient } from "../../../adapters/pki/kept-client.ts";
+import { digestPassword } from "../../../adapters/pki/password-digest.ts";
+import { byHand, joined } from "../../../base/errors/advice.ts";
+import { QuorateError } from "../../../base/errors/errors.ts";
+import { quorateText } from "../../../base/errors/instructions.ts";
+import { replaceFile } from "../../../base/files/durable-file.ts";
+import { entryPattern, ignoreInGit } from "../../../base/files/git-ignore.ts";
+import { hasNotice } from "../../../base/files/notice.ts";
+import type { ClientKind } from "../../../cluster-file/clients/client-kind.ts";
 import {
   certificateNameOf,
   settingsFileText,
   tlsFilesIn,
   type TlsFiles,
-} from "../../../cluster-file/clients/every-kind.js";
-import type { Spec } from "../../../cluster-file/spec.js";
-import { fullAccessRefused, keysGiveAccess } from "../../../engine/observe/full-access.js";
-import type { World } from "../../../world/world.js";
-import { demandClient } from "../../connect/ask-health.js";
-import { demandOwn, withExportErrors } from "../../run/own-files.js";
-import { checkLogin, type ClientUser, type LoginWorld } from "./client-login.js";
-import { kindOf, type ClientExport, type ExportedClient } from "./client-request.js";
-import { recordExport } from "./record-export.js";
+} from "../../../cluster-file/clients/every-kind.ts";
+import type { Spec } from "../../../cluster-file/spec.ts";
+import { fullAccessRefused, keysGiveAccess } from "../../../engine/observe/full-access.ts";
+import type { World } from "../../../world/world.ts";
+import { demandClient } from "../../connect/ask-health.ts";
+import { demandOwn, withExportErrors } from "../../run/own-files.ts";
+import { checkLogin, type ClientUser, type LoginWorld } from "./client-login.ts";
+import { kindOf, type ClientExport, type ExportedClient } from "./client-request.ts";
+import { recordExport } from "./record-export.ts";
 
 type ExportWorld = Pick<World, "authority" | "ledger"> & LoginWorld;
 type Signing = Pick<AuthorityOptions, "passphrase" | "warn">;

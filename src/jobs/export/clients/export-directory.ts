@@ -1,11 +1,11 @@
 /** The directory that an export for a client writes. */
 import { isAbsolute, relative, resolve } from "node:path";
-import type { ExportRecord } from "../../../adapters/records/ledger.js";
-import { adviceWord } from "../../../base/errors/advice.js";
-import { QuorateError } from "../../../base/errors/errors.js";
-import type { Spec } from "../../../cluster-file/spec.js";
-import { exportIn, scopeDirectory } from "../../run/scope-directory.js";
-import type { ClientExport } from "./client-request.js";
+import type { ExportRecord } from "../../../adapters/records/ledger.ts";
+import { adviceWord } from "../../../base/errors/advice.ts";
+import { QuorateError } from "../../../base/errors/errors.ts";
+import type { Spec } from "../../../cluster-file/spec.ts";
+import { exportIn, scopeDirectory } from "../../run/scope-directory.ts";
+import type { ClientExport } from "./client-request.ts";
 
 /** @returns an absolute path @throws QuorateError E_EXPORT when `out` has the files of another of Patroni's scopes */
 export async function exportDirectory(

@@ -1,12 +1,12 @@
 /** The export of a key that is meant to open only a prefix, where etcd's roles do not hold. */
-import { hasKeptClient } from "../../../adapters/pki/kept-client.js";
-import { certificateNameOf } from "../../../cluster-file/clients/every-kind.js";
-import type { NeededUser } from "../../../cluster-file/needed-user.js";
-import type { Spec } from "../../../cluster-file/spec.js";
-import { acceptsWeakRoles, weakRolesRefused, weakRolesWarning } from "../../../engine/observe/weak-roles.js";
-import type { World } from "../../../world/world.js";
-import type { UsersNow } from "../../up/provide-user.js";
-import type { ClientExport } from "./client-request.js";
+import { hasKeptClient } from "../../../adapters/pki/kept-client.ts";
+import { certificateNameOf } from "../../../cluster-file/clients/every-kind.ts";
+import type { NeededUser } from "../../../cluster-file/needed-user.ts";
+import type { Spec } from "../../../cluster-file/spec.ts";
+import { acceptsWeakRoles, weakRolesRefused, weakRolesWarning } from "../../../engine/observe/weak-roles.ts";
+import type { World } from "../../../world/world.ts";
+import type { UsersNow } from "../../up/provide-user.ts";
+import type { ClientExport } from "./client-request.ts";
 
 /**
  * A client that has had this user is always renewed.

@@ -1,8 +1,8 @@
 /** Keeps the record of what clients were given. */
-import type { ExportRecord, Ledger } from "../../../adapters/records/ledger.js";
-import { QuorateError } from "../../../base/errors/errors.js";
-import type { ExportChoice } from "./client-request.js";
-import { nameOf } from "../../run/survey/known-clients.js";
+import type { ExportRecord, Ledger } from "../../../adapters/records/ledger.ts";
+import { QuorateError } from "../../../base/errors/errors.ts";
+import type { ExportChoice } from "./client-request.ts";
+import { nameOf } from "../../run/survey/known-clients.ts";
 
 /**
  * An export replaces the one of the same program with the same user and scope. In the same directory it also replaces

@@ -1,7 +1,7 @@
 /** Environment variables with which etcdctl connects to the cluster. */
-import type { Spec } from "../../../cluster-file/spec.js";
-import type { ClientIdentity } from "../../../adapters/pki/authority.js";
-import { exportLine } from "./shell-words.js";
+import type { Spec } from "../../../cluster-file/spec.ts";
+import type { ClientIdentity } from "../../../adapters/pki/authority.ts";
+import { exportLine } from "./shell-words.ts";
 
 const userOf = ({ tls }: Spec): string =>
   tls?.suppliedClient === undefined ? "root, with full access" : `its CN (${tls.suppliedClient.cert})`;

@@ -1,6 +1,6 @@
 /** The tutorial's environment.sh, which its later chapters (flannel, kube-apiserver) source. */
-import type { Spec } from "../../../cluster-file/spec.js";
-import { exportLine } from "./shell-words.js";
+import type { Spec } from "../../../cluster-file/spec.ts";
+import { exportLine } from "./shell-words.ts";
 
 /**
  * The text of a file to `source`. IPv6 addresses and host names are written as in the cluster file.

@@ -3,13 +3,13 @@
  * manifests, so kubelet never starts an etcd without data. The saved files come through the world, so no plan or
  * journal has them.
  */
-import type { Host, HostAction } from "../../../adapters/host/host.js";
-import { QuorateError } from "../../../base/errors/errors.js";
-import type { MemberSpec } from "../../../cluster-file/spec.js";
-import { contentOf, identityPaths, type ControlPlanePart } from "../../../data/backup/control-plane-part.js";
-import { newNodeFolder } from "../../../engine/observe/new-node.js";
-import { configurationFiles, mountedFolders, serverOf } from "./node-configuration.js";
-import { readFiles } from "../../backup/control-plane/shared-files.js";
+import type { Host, HostAction } from "../../../adapters/host/host.ts";
+import { QuorateError } from "../../../base/errors/errors.ts";
+import type { MemberSpec } from "../../../cluster-file/spec.ts";
+import { contentOf, identityPaths, type ControlPlanePart } from "../../../data/backup/control-plane-part.ts";
+import { newNodeFolder } from "../../../engine/observe/new-node.ts";
+import { configurationFiles, mountedFolders, serverOf } from "./node-configuration.ts";
+import { readFiles } from "../../backup/control-plane/shared-files.ts";
 
 /** Paths at which a node has other content than the backup. */
 export interface Differences {

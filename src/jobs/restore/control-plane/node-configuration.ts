@@ -1,10 +1,10 @@
 /** What kubeadm is given to make one new node. Pure. */
 import { posix } from "node:path";
 import { stringify } from "yaml";
-import type { MemberSpec } from "../../../cluster-file/spec.js";
-import type { ControlPlanePart } from "../../../data/backup/control-plane-part.js";
-import { stringifyJson, textAt, type Json } from "../../../data/kubernetes/json.js";
-import { newNodeFile, newNodeFolder } from "../../../engine/observe/new-node.js";
+import type { MemberSpec } from "../../../cluster-file/spec.ts";
+import type { ControlPlanePart } from "../../../data/backup/control-plane-part.ts";
+import { stringifyJson, textAt, type Json } from "../../../data/kubernetes/json.ts";
+import { newNodeFile, newNodeFolder } from "../../../engine/observe/new-node.ts";
 import {
   documentIn,
   etcdFlagOf,
@@ -13,7 +13,7 @@ import {
   programs,
   serverAt,
   type SavedPod,
-} from "../../connect/discovery/saved-pods.js";
+} from "../../connect/discovery/saved-pods.ts";
 
 const savedPod = ({ manifests }: ControlPlanePart, program: string): SavedPod => podIn(manifests[program] ?? "");
 

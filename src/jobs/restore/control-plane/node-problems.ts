@@ -1,17 +1,17 @@
 /** What keeps a host from becoming a node of the saved control plane, and what is left to the operator. Pure. */
 import { isIP } from "node:net";
 import { posix } from "node:path";
-import type { NodePrograms } from "../../../adapters/host/host.js";
-import { adviceWord } from "../../../base/errors/advice.js";
-import { lineOf } from "../../../base/versions/versions.js";
-import type { MemberSpec, Spec } from "../../../cluster-file/spec.js";
-import { contentOf, type ControlPlanePart } from "../../../data/backup/control-plane-part.js";
-import { textAt } from "../../../data/kubernetes/json.js";
-import { refuse, type Problem } from "../../../engine/plan/plan.js";
-import { podFor, savedAddresses } from "./node-configuration.js";
-import type { SavedControlPlane } from "./saved-control-plane.js";
-import { documentIn, etcdFlagOf } from "../../connect/discovery/saved-pods.js";
-import { startIn } from "../../../engine/observe/member-start.js";
+import type { NodePrograms } from "../../../adapters/host/host.ts";
+import { adviceWord } from "../../../base/errors/advice.ts";
+import { lineOf } from "../../../base/versions/versions.ts";
+import type { MemberSpec, Spec } from "../../../cluster-file/spec.ts";
+import { contentOf, type ControlPlanePart } from "../../../data/backup/control-plane-part.ts";
+import { textAt } from "../../../data/kubernetes/json.ts";
+import { refuse, type Problem } from "../../../engine/plan/plan.ts";
+import { podFor, savedAddresses } from "./node-configuration.ts";
+import type { SavedControlPlane } from "./saved-control-plane.ts";
+import { documentIn, etcdFlagOf } from "../../connect/discovery/saved-pods.ts";
+import { startIn } from "../../../engine/observe/member-start.ts";
 
 export const warning = (member: string | undefined, message: string, next: string): Problem => ({
   ...refuse("E_NEW_NODE", member, message, next),

@@ -1,12 +1,12 @@
 /** Chooses the backup whose control-plane files a restore uses. */
-import { byHand, joined, quorate, repeating, withBlank, withoutCluster } from "../../../base/errors/advice.js";
-import { QuorateError } from "../../../base/errors/errors.js";
-import type { Remedy } from "../../../base/errors/remedy.js";
-import { isUsable, type Backup } from "../../../data/backup/backup.js";
-import { readCatalogue } from "../../../data/backup/catalogue.js";
-import { chooseBackup } from "../../../data/backup/choose.js";
-import { fetchControlPlane, type ControlPlanePart } from "../../../data/backup/control-plane-part.js";
-import type { Store } from "../../../data/backup/store.js";
+import { byHand, joined, quorate, repeating, withBlank, withoutCluster } from "../../../base/errors/advice.ts";
+import { QuorateError } from "../../../base/errors/errors.ts";
+import type { Remedy } from "../../../base/errors/remedy.ts";
+import { isUsable, type Backup } from "../../../data/backup/backup.ts";
+import { readCatalogue } from "../../../data/backup/catalogue.ts";
+import { chooseBackup } from "../../../data/backup/choose.ts";
+import { fetchControlPlane, type ControlPlanePart } from "../../../data/backup/control-plane-part.ts";
+import type { Store } from "../../../data/backup/store.ts";
 
 export interface SavedControlPlane {
   readonly part: ControlPlanePart;

@@ -1,18 +1,18 @@
 /** Adds to the survey of a restore which hosts become nodes, and what speaks against it. Changes nothing. */
-import type { NodePrograms } from "../../../adapters/host/host.js";
-import { QuorateError } from "../../../base/errors/errors.js";
-import type { MemberSpec } from "../../../cluster-file/spec.js";
-import type { ControlPlanePart } from "../../../data/backup/control-plane-part.js";
-import { newNodeFile } from "../../../engine/observe/new-node.js";
-import { reachableHost } from "../../../engine/observe/observation.js";
-import { refuse, type Problem } from "../../../engine/plan/plan.js";
-import type { NewNodes } from "../../../engine/plan/restoration.js";
-import { adviceFor } from "../../../platforms/of-cluster.js";
-import type { World } from "../../../world/world.js";
-import type { Survey } from "../../run/survey/survey.js";
-import { differencesOn, otherCa } from "./make-node.js";
-import { leftToOperator, placeProblems, programProblems, versionProblems, warning } from "./node-problems.js";
-import type { SavedControlPlane } from "./saved-control-plane.js";
+import type { NodePrograms } from "../../../adapters/host/host.ts";
+import { QuorateError } from "../../../base/errors/errors.ts";
+import type { MemberSpec } from "../../../cluster-file/spec.ts";
+import type { ControlPlanePart } from "../../../data/backup/control-plane-part.ts";
+import { newNodeFile } from "../../../engine/observe/new-node.ts";
+import { reachableHost } from "../../../engine/observe/observation.ts";
+import { refuse, type Problem } from "../../../engine/plan/plan.ts";
+import type { NewNodes } from "../../../engine/plan/restoration.ts";
+import { adviceFor } from "../../../platforms/of-cluster.ts";
+import type { World } from "../../../world/world.ts";
+import type { Survey } from "../../run/survey/survey.ts";
+import { differencesOn, otherCa } from "./make-node.ts";
+import { leftToOperator, placeProblems, programProblems, versionProblems, warning } from "./node-problems.ts";
+import type { SavedControlPlane } from "./saved-control-plane.ts";
 
 /** @param load is called only when a node is new */
 export async function withNewNodes(

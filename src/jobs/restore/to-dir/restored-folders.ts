@@ -1,6 +1,6 @@
 /** The result of a restore to folders. Types only. */
-import type { ListedMember } from "../../../adapters/etcd/cluster.js";
-import type { Coordination } from "../../../data/coordination/coordination.js";
+import type { ListedMember } from "../../../adapters/etcd/cluster.ts";
+import type { Coordination } from "../../../data/coordination/coordination.ts";
 
 export interface RestoredFolders {
   /** In words: "the snapshot a.db". */

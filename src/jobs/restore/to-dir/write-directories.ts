@@ -1,21 +1,21 @@
 /** A restore for those who start etcd themselves: one data folder for each member. */
 import { randomBytes } from "node:crypto";
 import { join } from "node:path";
-import type { ListedMember } from "../../../adapters/etcd/cluster.js";
-import { clusterIdOf } from "../../../adapters/etcd/identity.js";
-import { QuorateError } from "../../../base/errors/errors.js";
-import type { Transfer } from "../../../data/backup/fetch.js";
-import { snapshotContent } from "../../../data/backup/snapshot-content.js";
-import { createFolders, demandAbsent } from "../../../data/salvage/new-folders.js";
-import { newMembers } from "../../../data/salvage/new-members.js";
-import { writeRestoredFolders } from "../../../data/salvage/restored-folder.js";
-import { leftOutOf } from "../../../data/coordination/coordination.js";
-import { coordinationIn, v2KeysWithout } from "../../../data/coordination/old-data.js";
-import { positionAfter, positionAt } from "../../../engine/recovery/index-jump.js";
-import { revisionAfter } from "../../../engine/plan/revision-bump.js";
-import type { RestoreChoices } from "../options.js";
-import type { FetchedSnapshot } from "../restore-source.js";
-import type { RestoredFolders } from "./restored-folders.js";
+import type { ListedMember } from "../../../adapters/etcd/cluster.ts";
+import { clusterIdOf } from "../../../adapters/etcd/identity.ts";
+import { QuorateError } from "../../../base/errors/errors.ts";
+import type { Transfer } from "../../../data/backup/fetch.ts";
+import { snapshotContent } from "../../../data/backup/snapshot-content.ts";
+import { createFolders, demandAbsent } from "../../../data/salvage/new-folders.ts";
+import { newMembers } from "../../../data/salvage/new-members.ts";
+import { writeRestoredFolders } from "../../../data/salvage/restored-folder.ts";
+import { leftOutOf } from "../../../data/coordination/coordination.ts";
+import { coordinationIn, v2KeysWithout } from "../../../data/coordination/old-data.ts";
+import { positionAfter, positionAt } from "../../../engine/recovery/index-jump.ts";
+import { revisionAfter } from "../../../engine/plan/revision-bump.ts";
+import type { RestoreChoices } from "../options.ts";
+import type { FetchedSnapshot } from "../restore-source.ts";
+import type { RestoredFolders } from "./restored-folders.ts";
 
 export interface FolderChoice extends Pick<RestoreChoices, "acceptNoAuth" | "bumpRevision" | "dropV2" | "exact"> {
   /** Gets one folder for each member, with the member's name. */

@@ -1,11 +1,11 @@
 /** A user that is added while the applied file is in use belongs in that file and in this machine's own. */
 import { isDeepStrictEqual } from "node:util";
-import type { AuthSpec } from "../../../cluster-file/auth-spec.js";
-import { textWithUsers } from "../../../cluster-file/text/added-users.js";
-import { withAddition, type UserAddition } from "../../../cluster-file/user-addition.js";
-import type { Context } from "../../connect/context.js";
-import { fileWithUsers } from "../users-in-file.js";
-import { olderUserError } from "./older-file.js";
+import type { AuthSpec } from "../../../cluster-file/auth-spec.ts";
+import { textWithUsers } from "../../../cluster-file/text/added-users.ts";
+import { withAddition, type UserAddition } from "../../../cluster-file/user-addition.ts";
+import type { Context } from "../../connect/context.ts";
+import { fileWithUsers } from "../users-in-file.ts";
+import { olderUserError } from "./older-file.ts";
 
 export interface AddedUser {
   /** What this machine's file gets; empty when the applied file has it all. */

@@ -1,20 +1,20 @@
 /** Lets an emergency go on with the applied file, where this machine's cluster file is older. */
-import type { AppliedFile } from "../../../adapters/records/applied-file.js";
-import { readReplacements } from "../../../adapters/records/healing.js";
-import { QuorateErrors } from "../../../base/errors/errors.js";
-import { hasClusterFile } from "../../../cluster-file/connection.js";
-import { parseSpec } from "../../../cluster-file/load.js";
-import { sharesRecords } from "../../../cluster-file/local-cluster.js";
-import { withReplacements } from "../../../cluster-file/replacements.js";
-import type { Spec } from "../../../cluster-file/spec.js";
-import { withOwnFields } from "../../../cluster-file/text/own-fields.js";
-import { pullRecordsBriefly } from "../../../engine/apply/exchange-records.js";
-import { connectedWorld } from "../../../world/connected.js";
-import type { HostSite } from "../../../world/upkeep-world.js";
-import type { Context, WorldNeeds } from "../../connect/context.js";
-import { fieldsIn, noteSeen, takenBackBy, type FileSite, type RevertOptions } from "./compare-file.js";
-import { maySupply, type TakenBack } from "./history.js";
-import { appliedInUseText } from "./older-file.js";
+import type { AppliedFile } from "../../../adapters/records/applied-file.ts";
+import { readReplacements } from "../../../adapters/records/healing.ts";
+import { QuorateErrors } from "../../../base/errors/errors.ts";
+import { hasClusterFile } from "../../../cluster-file/connection.ts";
+import { parseSpec } from "../../../cluster-file/load.ts";
+import { sharesRecords } from "../../../cluster-file/local-cluster.ts";
+import { withReplacements } from "../../../cluster-file/replacements.ts";
+import type { Spec } from "../../../cluster-file/spec.ts";
+import { withOwnFields } from "../../../cluster-file/text/own-fields.ts";
+import { pullRecordsBriefly } from "../../../engine/apply/exchange-records.ts";
+import { connectedWorld } from "../../../world/connected.ts";
+import type { HostSite } from "../../../world/upkeep-world.ts";
+import type { Context, WorldNeeds } from "../../connect/context.ts";
+import { fieldsIn, noteSeen, takenBackBy, type FileSite, type RevertOptions } from "./compare-file.ts";
+import { maySupply, type TakenBack } from "./history.ts";
+import { appliedInUseText } from "./older-file.ts";
 
 /** The job's own survey waits for a host that is slow. */
 const connectSeconds = 5;

@@ -1,11 +1,11 @@
 /** Lets a command that hands out endpoints, rights or the file itself take them from the applied file. */
-import { openLedger } from "../../../adapters/records/folder-ledger.js";
-import { ifQuorateError } from "../../../base/errors/errors.js";
-import { hasClusterFile } from "../../../cluster-file/connection.js";
-import { sharesRecords } from "../../../cluster-file/local-cluster.js";
-import type { Context } from "../../connect/context.js";
-import { withSharedRecords, type Sharing } from "../share-records.js";
-import type { Reading } from "./applied-context.js";
+import { openLedger } from "../../../adapters/records/folder-ledger.ts";
+import { ifQuorateError } from "../../../base/errors/errors.ts";
+import { hasClusterFile } from "../../../cluster-file/connection.ts";
+import { sharesRecords } from "../../../cluster-file/local-cluster.ts";
+import type { Context } from "../../connect/context.ts";
+import { withSharedRecords, type Sharing } from "../share-records.ts";
+import type { Reading } from "./applied-context.ts";
 
 /** As `withAppliedFile`, for a command that needs no host. Where none answers at once, this machine's record serves. */
 export const withAppliedValues = (given: Context): Promise<Context> => appliedOrGiven(given, { pulls: true });
@@ -23,8 +23,8 @@ async function appliedOrGiven(given: Context, { pulls }: Pick<Reading, "pulls">)
   // The hosts of a cluster that these records have never seen may not exist yet.
   if ((await openLedger(spec.stateDir).formed()) === undefined) return given;
   // Loaded here, since they load the library for YAML.
-  const { appliedContext } = await import("./applied-context.js");
-  const { appliedInUseText } = await import("./older-file.js");
+  const { appliedContext } = await import("./applied-context.ts");
+  const { appliedInUseText } = await import("./older-file.ts");
   // Such a command also works on a machine that cannot work on hosts.
   const found = await appliedContext(given, { pulls, isBrief: true }).catch(ifQuorateError);
   if (found === undefined) return given;

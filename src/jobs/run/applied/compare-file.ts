@@ -1,16 +1,16 @@
 /** Compares this machine's cluster file with the applied one, and records a file as applied. */
 import { isDeepStrictEqual } from "node:util";
-import { readableCertificates } from "../../../adapters/pki/leaf-certificate.js";
-import { fingerprintsOf } from "../../../adapters/pki/pem.js";
-import { appliedFileIn, type AppliedFile, type Origin } from "../../../adapters/records/applied-file.js";
-import { textNow } from "../../../base/files/if-there.js";
-import { fileContextOf, operatorPath, type ReadOptions } from "../../../cluster-file/file-context.js";
-import type { Spec } from "../../../cluster-file/spec.js";
-import { fieldsOf, type Fields } from "../../../cluster-file/text/fields.js";
-import { withoutPingUrl } from "../../../cluster-file/text/secret-ping.js";
-import { actorOf } from "../../../world/actor.js";
-import type { World } from "../../../world/world.js";
-import { afterApplying, latestOf, seenIn, takenBack, type TakenBack } from "./history.js";
+import { readableCertificates } from "../../../adapters/pki/leaf-certificate.ts";
+import { fingerprintsOf } from "../../../adapters/pki/pem.ts";
+import { appliedFileIn, type AppliedFile, type Origin } from "../../../adapters/records/applied-file.ts";
+import { textNow } from "../../../base/files/if-there.ts";
+import { fileContextOf, operatorPath, type ReadOptions } from "../../../cluster-file/file-context.ts";
+import type { Spec } from "../../../cluster-file/spec.ts";
+import { fieldsOf, type Fields } from "../../../cluster-file/text/fields.ts";
+import { withoutPingUrl } from "../../../cluster-file/text/secret-ping.ts";
+import { actorOf } from "../../../world/actor.ts";
+import type { World } from "../../../world/world.ts";
+import { afterApplying, latestOf, seenIn, takenBack, type TakenBack } from "./history.ts";
 
 export interface FileSite {
   readonly spec: Spec;

@@ -1,13 +1,13 @@
 /** The applied file of a cluster that has no record of it. The hosts' journals have each run's file, unsigned. */
-import type { AppliedFile } from "../../../adapters/records/applied-file.js";
-import { QuorateErrors } from "../../../base/errors/errors.js";
-import type { MemberSpec } from "../../../cluster-file/spec.js";
-import type { Fields } from "../../../cluster-file/text/fields.js";
-import type { Observation } from "../../../engine/observe/observation.js";
-import type { World } from "../../../world/world.js";
-import { applied, readJournals, runsOn } from "../journals.js";
-import { fieldsIn, noteSeen, type FileSite } from "./compare-file.js";
-import { afterApplying } from "./history.js";
+import type { AppliedFile } from "../../../adapters/records/applied-file.ts";
+import { QuorateErrors } from "../../../base/errors/errors.ts";
+import type { MemberSpec } from "../../../cluster-file/spec.ts";
+import type { Fields } from "../../../cluster-file/text/fields.ts";
+import type { Observation } from "../../../engine/observe/observation.ts";
+import type { World } from "../../../world/world.ts";
+import { applied, readJournals, runsOn } from "../journals.ts";
+import { fieldsIn, noteSeen, type FileSite } from "./compare-file.ts";
+import { afterApplying } from "./history.ts";
 
 /** Journals are large. */
 const mostRuns = 64;

@@ -1,13 +1,13 @@
 /** Keeps a plan from applying a cluster file that is older than the applied one. */
-import type { AppliedFile } from "../../../adapters/records/applied-file.js";
-import { hasClusterFile } from "../../../cluster-file/connection.js";
-import { isPartOf } from "../../../cluster-file/text/fields.js";
-import { withUsersOf } from "../../../cluster-file/text/own-fields.js";
-import { goals } from "../../../engine/plan/goals/goals.js";
-import type { Goal, Plan } from "../../../engine/plan/plan.js";
-import type { World } from "../../../world/world.js";
-import type { Context } from "../../connect/context.js";
-import type { Survey } from "../survey/survey-values.js";
+import type { AppliedFile } from "../../../adapters/records/applied-file.ts";
+import { hasClusterFile } from "../../../cluster-file/connection.ts";
+import { isPartOf } from "../../../cluster-file/text/fields.ts";
+import { withUsersOf } from "../../../cluster-file/text/own-fields.ts";
+import { goals } from "../../../engine/plan/goals/goals.ts";
+import type { Goal, Plan } from "../../../engine/plan/plan.ts";
+import type { World } from "../../../world/world.ts";
+import type { Context } from "../../connect/context.ts";
+import type { Survey } from "../survey/survey-values.ts";
 import {
   latestApplied,
   noteSeen,
@@ -15,10 +15,10 @@ import {
   takenBackBy,
   type FileSite,
   type RevertOptions,
-} from "./compare-file.js";
-import { appliedByJournals } from "./from-journals.js";
-import type { TakenBack } from "./history.js";
-import { olderFileRefusal } from "./older-file.js";
+} from "./compare-file.ts";
+import { appliedByJournals } from "./from-journals.ts";
+import type { TakenBack } from "./history.ts";
+import { olderFileRefusal } from "./older-file.ts";
 
 /** Their plans take nothing from the file to the members: they use the units and the data that are there. */
 const withoutFile: readonly Goal[] = ["absent", "drilled", "stopped", "member-stopped", "restarted", "restore-undone"];

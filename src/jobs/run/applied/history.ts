@@ -5,9 +5,9 @@ import {
   type FileChange,
   type Origin,
   type SeenChanges,
-} from "../../../adapters/records/applied-file.js";
-import { oldestFirst } from "../../../base/versions/versions.js";
-import type { Fields } from "../../../cluster-file/text/fields.js";
+} from "../../../adapters/records/applied-file.ts";
+import { oldestFirst } from "../../../base/versions/versions.ts";
+import type { Fields } from "../../../cluster-file/text/fields.ts";
 
 /** A field in which a file would take an applied change back. null: a file does not have the field. */
 export interface TakenBack {

@@ -1,10 +1,10 @@
 /** Commands that apply no cluster file still notice which applied changes it has. */
-import { openLedger } from "../../../adapters/records/folder-ledger.js";
-import { quorateText } from "../../../base/errors/instructions.js";
-import type { Spec } from "../../../cluster-file/spec.js";
-import type { Context } from "../../connect/context.js";
-import { latestApplied, noteSeen, takenBackBy, type FileSite } from "./compare-file.js";
-import { olderText } from "./older-file.js";
+import { openLedger } from "../../../adapters/records/folder-ledger.ts";
+import { quorateText } from "../../../base/errors/instructions.ts";
+import type { Spec } from "../../../cluster-file/spec.ts";
+import type { Context } from "../../connect/context.ts";
+import { latestApplied, noteSeen, takenBackBy, type FileSite } from "./compare-file.ts";
+import { olderText } from "./older-file.ts";
 
 /** For a command that has read the shared records. */
 export async function warnOfOlderFile(context: Context, { spec, world }: Omit<FileSite, "env">): Promise<void> {

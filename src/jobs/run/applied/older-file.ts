@@ -1,14 +1,14 @@
 /** What an operator is told about a cluster file that is older than the applied one. Pure. */
-import type { Origin } from "../../../adapters/records/applied-file.js";
-import { byHand, joined, namesText, quorate } from "../../../base/errors/advice.js";
-import { count } from "../../../base/errors/count.js";
-import { QuorateError } from "../../../base/errors/errors.js";
-import { quorateText } from "../../../base/errors/instructions.js";
-import type { Spec } from "../../../cluster-file/spec.js";
-import { isPartOf, present } from "../../../cluster-file/text/fields.js";
-import type { Problem } from "../../../engine/plan/plan.js";
-import { adviceFor } from "../../../platforms/of-cluster.js";
-import type { TakenBack } from "./history.js";
+import type { Origin } from "../../../adapters/records/applied-file.ts";
+import { byHand, joined, namesText, quorate } from "../../../base/errors/advice.ts";
+import { count } from "../../../base/errors/count.ts";
+import { QuorateError } from "../../../base/errors/errors.ts";
+import { quorateText } from "../../../base/errors/instructions.ts";
+import type { Spec } from "../../../cluster-file/spec.ts";
+import { isPartOf, present } from "../../../cluster-file/text/fields.ts";
+import type { Problem } from "../../../engine/plan/plan.ts";
+import { adviceFor } from "../../../platforms/of-cluster.ts";
+import type { TakenBack } from "./history.ts";
 
 const mostNamed = 12;
 

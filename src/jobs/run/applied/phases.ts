@@ -1,14 +1,14 @@
 /** The library's `survey`, `plan` and `apply`, which keep to the applied file as `up` does. */
-import { textNow } from "../../../base/files/if-there.js";
-import type { Spec } from "../../../cluster-file/spec.js";
-import type { Report } from "../../../engine/apply/apply.js";
-import type { Goal, Plan } from "../../../engine/plan/plan.js";
-import type { World } from "../../../world/world.js";
-import { applyPlan, type ApplyPlanOptions } from "../apply-plan.js";
-import { planOf, survey, type PlanOptions, type Survey } from "../survey/survey.js";
-import type { RevertOptions } from "./compare-file.js";
-import { checkFile, withFileChecked, type FileCheck } from "./guard-plan.js";
-import type { TakenBack } from "./history.js";
+import { textNow } from "../../../base/files/if-there.ts";
+import type { Spec } from "../../../cluster-file/spec.ts";
+import type { Report } from "../../../engine/apply/apply.ts";
+import type { Goal, Plan } from "../../../engine/plan/plan.ts";
+import type { World } from "../../../world/world.ts";
+import { applyPlan, type ApplyPlanOptions } from "../apply-plan.ts";
+import { planOf, survey, type PlanOptions, type Survey } from "../survey/survey.ts";
+import type { RevertOptions } from "./compare-file.ts";
+import { checkFile, withFileChecked, type FileCheck } from "./guard-plan.ts";
+import type { TakenBack } from "./history.ts";
 
 export interface ComparedSurvey extends Survey {
   /** The applied changes that the file at the spec's path would take back; absent when there are none. */

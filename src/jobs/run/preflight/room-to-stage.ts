@@ -1,8 +1,8 @@
 /** A rehearsal must not fill the disk of a member that serves. Pure. */
-import type { MemberSpec } from "../../../cluster-file/spec.js";
-import { desiredQuotaOf, logBytes, quotaOf } from "../../../engine/observe/database.js";
-import { reachableHost, servingIn } from "../../../engine/observe/observation.js";
-import type { Survey } from "../survey/survey.js";
+import type { MemberSpec } from "../../../cluster-file/spec.ts";
+import { desiredQuotaOf, logBytes, quotaOf } from "../../../engine/observe/database.ts";
+import { reachableHost, servingIn } from "../../../engine/observe/observation.ts";
+import type { Survey } from "../survey/survey.ts";
 
 const leastGrowth = 256 * 2 ** 20;
 

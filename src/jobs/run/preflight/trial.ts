@@ -1,7 +1,7 @@
 /** One thing that a repair will need, and that can be tried without changing the cluster. */
-import type { Tried } from "../../../adapters/records/rehearsal.js";
-import { QuorateError } from "../../../base/errors/errors.js";
-import { refuse, type Problem } from "../../../engine/plan/plan.js";
+import type { Tried } from "../../../adapters/records/rehearsal.ts";
+import { QuorateError } from "../../../base/errors/errors.ts";
+import { refuse, type Problem } from "../../../engine/plan/plan.ts";
 
 export interface Trial {
   /** A noun phrase that is the same for every member. */

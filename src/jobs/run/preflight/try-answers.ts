@@ -1,14 +1,14 @@
 /** No data moves unless the answer that will prove the repair can be had. A member that answers now has shown that. */
-import { QuorateError } from "../../../base/errors/errors.js";
-import { dialTarget } from "../../../cluster-file/route.js";
-import type { MemberSpec, Spec } from "../../../cluster-file/spec.js";
-import { wasFound } from "../../../cluster-file/target.js";
-import { servingIn } from "../../../engine/observe/observation.js";
-import type { World } from "../../../world/world.js";
-import type { Survey } from "../survey/survey.js";
-import type { Trial } from "./trial.js";
-import { handshakeTrial } from "./try-handshake.js";
-import { isBlocked } from "./try-peers.js";
+import { QuorateError } from "../../../base/errors/errors.ts";
+import { dialTarget } from "../../../cluster-file/route.ts";
+import type { MemberSpec, Spec } from "../../../cluster-file/spec.ts";
+import { wasFound } from "../../../cluster-file/target.ts";
+import { servingIn } from "../../../engine/observe/observation.ts";
+import type { World } from "../../../world/world.ts";
+import type { Survey } from "../survey/survey.ts";
+import type { Trial } from "./trial.ts";
+import { handshakeTrial } from "./try-handshake.ts";
+import { isBlocked } from "./try-peers.ts";
 
 /** @param started the members that the repair starts, and then waits for */
 export function answerTrials(started: readonly MemberSpec[], { spec, observation }: Survey, world: World): Trial[] {

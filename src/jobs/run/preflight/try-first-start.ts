@@ -1,16 +1,16 @@
 /** A member that joins in a unit beside its owner's: an empty etcd starts there with the same program and settings. */
-import type { HostAction } from "../../../adapters/host/host.js";
-import { QuorateError } from "../../../base/errors/errors.js";
-import type { MemberSpec } from "../../../cluster-file/spec.js";
-import { machinePlaceOf } from "../../../cluster-file/target.js";
-import { throwAwayUnit } from "../../../cluster-file/throw-away-unit.js";
-import { hasUnadvertisedPeers } from "../../../engine/observe/advertised-peers.js";
-import { reachableHost } from "../../../engine/observe/observation.js";
-import { restoreFolders } from "../../../engine/observe/restore-folders.js";
-import { joiningSettings, ownersProgramOf } from "../../../engine/steps/first-start.js";
-import type { World } from "../../../world/world.js";
-import type { Survey } from "../survey/survey.js";
-import type { Trial } from "./trial.js";
+import type { HostAction } from "../../../adapters/host/host.ts";
+import { QuorateError } from "../../../base/errors/errors.ts";
+import type { MemberSpec } from "../../../cluster-file/spec.ts";
+import { machinePlaceOf } from "../../../cluster-file/target.ts";
+import { throwAwayUnit } from "../../../cluster-file/throw-away-unit.ts";
+import { hasUnadvertisedPeers } from "../../../engine/observe/advertised-peers.ts";
+import { reachableHost } from "../../../engine/observe/observation.ts";
+import { restoreFolders } from "../../../engine/observe/restore-folders.ts";
+import { joiningSettings, ownersProgramOf } from "../../../engine/steps/first-start.ts";
+import type { World } from "../../../world/world.ts";
+import type { Survey } from "../survey/survey.ts";
+import type { Trial } from "./trial.ts";
 
 /** @returns none for a member that joins in its owner's unit */
 export function firstStartTrial(member: MemberSpec, { spec, observation }: Survey, world: World): Trial[] {

@@ -1,18 +1,18 @@
 /** Asks the rule of new connections about quorate and a member that was found. The planner does so for a cluster file. */
 import type { X509Certificate } from "node:crypto";
 import { getCACertificates } from "node:tls";
-import { leafIn, readableCertificates } from "../../../adapters/pki/leaf-certificate.js";
-import { fingerprintsOf } from "../../../adapters/pki/pem.js";
-import { QuorateError } from "../../../base/errors/errors.js";
-import { again, byHand } from "../../../base/errors/advice.js";
-import type { Remedy } from "../../../base/errors/remedy.js";
-import { canDial, obstacleText, type Dial, type Obstacle } from "../../../base/tls/can-dial.js";
-import { clientSide, memberSide, type Settings } from "../../../base/tls/side.js";
-import type { Connection } from "../../../cluster-file/connection.js";
-import type { MemberSpec } from "../../../cluster-file/spec.js";
-import type { ListenerFiles } from "../../../cluster-file/workload.js";
-import type { ClientPem, World } from "../../../world/world.js";
-import type { Trial } from "./trial.js";
+import { leafIn, readableCertificates } from "../../../adapters/pki/leaf-certificate.ts";
+import { fingerprintsOf } from "../../../adapters/pki/pem.ts";
+import { QuorateError } from "../../../base/errors/errors.ts";
+import { again, byHand } from "../../../base/errors/advice.ts";
+import type { Remedy } from "../../../base/errors/remedy.ts";
+import { canDial, obstacleText, type Dial, type Obstacle } from "../../../base/tls/can-dial.ts";
+import { clientSide, memberSide, type Settings } from "../../../base/tls/side.ts";
+import type { Connection } from "../../../cluster-file/connection.ts";
+import type { MemberSpec } from "../../../cluster-file/spec.ts";
+import type { ListenerFiles } from "../../../cluster-file/workload.ts";
+import type { ClientPem, World } from "../../../world/world.ts";
+import type { Trial } from "./trial.ts";
 
 export interface Handshake {
   readonly member: string;

@@ -1,14 +1,14 @@
 /** Whether a member that is to get new data can dial the peer port of one that it needs, and be dialled by it. */
-import { QuorateError } from "../../../base/errors/errors.js";
-import { again, byHand } from "../../../base/errors/advice.js";
-import type { MemberSpec, Spec } from "../../../cluster-file/spec.js";
-import { machinePlaceOf } from "../../../cluster-file/target.js";
-import { observePeerRoutes } from "../../../engine/observe/peer-routes.js";
-import type { Plan } from "../../../engine/plan/plan.js";
-import { platformKeeps } from "../../../platforms/of-cluster.js";
-import type { World } from "../../../world/world.js";
-import type { Planned } from "../compare-before-adding.js";
-import type { Trial } from "./trial.js";
+import { QuorateError } from "../../../base/errors/errors.ts";
+import { again, byHand } from "../../../base/errors/advice.ts";
+import type { MemberSpec, Spec } from "../../../cluster-file/spec.ts";
+import { machinePlaceOf } from "../../../cluster-file/target.ts";
+import { observePeerRoutes } from "../../../engine/observe/peer-routes.ts";
+import type { Plan } from "../../../engine/plan/plan.ts";
+import { platformKeeps } from "../../../platforms/of-cluster.ts";
+import type { World } from "../../../world/world.ts";
+import type { Planned } from "../compare-before-adding.ts";
+import type { Trial } from "./trial.ts";
 
 /** A refusal shows that packets arrive, where nothing listens yet. */
 export const isBlocked = (connection: string, listens: boolean): boolean =>

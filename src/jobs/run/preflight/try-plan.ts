@@ -1,22 +1,22 @@
 /** Tries on the members' places what the steps of a repair or a drill will do there, before the first member stops. */
-import type { HostAction } from "../../../adapters/host/host.js";
-import { QuorateError } from "../../../base/errors/errors.js";
-import { everyone, type MemberSpec } from "../../../cluster-file/spec.js";
-import { wasFound } from "../../../cluster-file/target.js";
-import { reachableHost, servingIn } from "../../../engine/observe/observation.js";
-import { restoreFolders } from "../../../engine/observe/restore-folders.js";
-import { trialOf } from "../../../engine/steps/fault.js";
-import { kindOf, type Step } from "../../../engine/steps/kinds.js";
-import type { OwnData } from "../../../engine/steps/own-data.js";
-import { platformKeeps } from "../../../platforms/of-cluster.js";
-import type { World } from "../../../world/world.js";
-import type { Planned } from "../compare-before-adding.js";
-import type { Survey } from "../survey/survey.js";
-import { runTrials, type Trial, type TrialResults } from "./trial.js";
-import { answerTrials } from "./try-answers.js";
-import { firstStartTrial } from "./try-first-start.js";
-import { peerTrials } from "./try-peers.js";
-import { withLock } from "./with-lock.js";
+import type { HostAction } from "../../../adapters/host/host.ts";
+import { QuorateError } from "../../../base/errors/errors.ts";
+import { everyone, type MemberSpec } from "../../../cluster-file/spec.ts";
+import { wasFound } from "../../../cluster-file/target.ts";
+import { reachableHost, servingIn } from "../../../engine/observe/observation.ts";
+import { restoreFolders } from "../../../engine/observe/restore-folders.ts";
+import { trialOf } from "../../../engine/steps/fault.ts";
+import { kindOf, type Step } from "../../../engine/steps/kinds.ts";
+import type { OwnData } from "../../../engine/steps/own-data.ts";
+import { platformKeeps } from "../../../platforms/of-cluster.ts";
+import type { World } from "../../../world/world.ts";
+import type { Planned } from "../compare-before-adding.ts";
+import type { Survey } from "../survey/survey.ts";
+import { runTrials, type Trial, type TrialResults } from "./trial.ts";
+import { answerTrials } from "./try-answers.ts";
+import { firstStartTrial } from "./try-first-start.ts";
+import { peerTrials } from "./try-peers.ts";
+import { withLock } from "./with-lock.ts";
 
 /**
  * It leaves no file. A failure is a result.

@@ -1,14 +1,14 @@
 /** A trial or a rehearsal that works where a repair would excludes other runs as a repair does. */
 import { posix } from "node:path";
-import type { HostAction } from "../../../adapters/host/host.js";
-import type { MemberSpec } from "../../../cluster-file/spec.js";
-import { stateRoot } from "../../../cluster-file/state-root.js";
-import { runName } from "../../../engine/apply/apply.js";
-import { holderOf, takeLock } from "../../../engine/apply/lock.js";
-import { reachableHost } from "../../../engine/observe/observation.js";
-import { runsIndex } from "../../../engine/observe/question.js";
-import type { World } from "../../../world/world.js";
-import type { Survey } from "../survey/survey.js";
+import type { HostAction } from "../../../adapters/host/host.ts";
+import type { MemberSpec } from "../../../cluster-file/spec.ts";
+import { stateRoot } from "../../../cluster-file/state-root.ts";
+import { runName } from "../../../engine/apply/apply.ts";
+import { holderOf, takeLock } from "../../../engine/apply/lock.ts";
+import { reachableHost } from "../../../engine/observe/observation.ts";
+import { runsIndex } from "../../../engine/observe/question.ts";
+import type { World } from "../../../world/world.ts";
+import type { Survey } from "../survey/survey.ts";
 
 /** Where quorate had no directory before, it has none afterwards. @throws QuorateError E_LOCKED, E_HOST_* */
 export async function withLock<T>(surveyed: Survey, world: World, command: string, work: () => Promise<T>): Promise<T> {

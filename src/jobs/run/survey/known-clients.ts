@@ -1,15 +1,15 @@
 /** The clients that `quorate export` has served, as the records have them. */
 import { resolve } from "node:path";
-import { matchesDigest } from "../../../adapters/pki/password-digest.js";
-import type { ExportRecord } from "../../../adapters/records/ledger.js";
-import { byHand, quorate } from "../../../base/errors/advice.js";
-import type { Remedy } from "../../../base/errors/remedy.js";
-import type { NeededUser } from "../../../cluster-file/needed-user.js";
-import type { Spec } from "../../../cluster-file/spec.js";
-import type { KnownClient } from "../../../engine/plan/clients/client-problems.js";
-import type { World } from "../../../world/world.js";
-import { flannel } from "../../../cluster-file/clients/flannel.js";
-import { exportIn, scopeDirectory } from "../scope-directory.js";
+import { matchesDigest } from "../../../adapters/pki/password-digest.ts";
+import type { ExportRecord } from "../../../adapters/records/ledger.ts";
+import { byHand, quorate } from "../../../base/errors/advice.ts";
+import type { Remedy } from "../../../base/errors/remedy.ts";
+import type { NeededUser } from "../../../cluster-file/needed-user.ts";
+import type { Spec } from "../../../cluster-file/spec.ts";
+import type { KnownClient } from "../../../engine/plan/clients/client-problems.ts";
+import type { World } from "../../../world/world.ts";
+import { flannel } from "../../../cluster-file/clients/flannel.ts";
+import { exportIn, scopeDirectory } from "../scope-directory.ts";
 
 type RecordsWorld = Pick<World, "ledger" | "passwords">;
 

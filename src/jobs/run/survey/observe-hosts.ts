@@ -1,9 +1,9 @@
 /** Observe every host of the cluster file, in one round trip each. */
-import type { HostObservation, HostQuestion } from "../../../adapters/host/host.js";
-import { perMember } from "../../../engine/observe/observe.js";
-import { questionFor } from "../../../engine/observe/question.js";
-import type { MemberSpec, Spec } from "../../../cluster-file/spec.js";
-import type { World } from "../../../world/world.js";
+import type { HostObservation, HostQuestion } from "../../../adapters/host/host.ts";
+import { perMember } from "../../../engine/observe/observe.ts";
+import { questionFor } from "../../../engine/observe/question.ts";
+import type { MemberSpec, Spec } from "../../../cluster-file/spec.ts";
+import type { World } from "../../../world/world.ts";
 
 /** Observations of hosts, by the name of the member. */
 export type Hosts = Readonly<Record<string, HostObservation>>;

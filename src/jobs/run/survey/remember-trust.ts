@@ -1,11 +1,11 @@
 /** Records what only the members' present certificates show of a supplied CA, before a change replaces them. */
-import type { MemberSpec, Spec } from "../../../cluster-file/spec.js";
-import { reachableHost, type Observation } from "../../../engine/observe/observation.js";
-import { questionFor } from "../../../engine/observe/question.js";
-import { peerDialler } from "../../../adapters/pki/peer-dialler.js";
-import { servedCertificate } from "../../../adapters/pki/served.js";
-import type { World } from "../../../world/world.js";
-import { settingOf } from "../../../engine/observe/member-start.js";
+import type { MemberSpec, Spec } from "../../../cluster-file/spec.ts";
+import { reachableHost, type Observation } from "../../../engine/observe/observation.ts";
+import { questionFor } from "../../../engine/observe/question.ts";
+import { peerDialler } from "../../../adapters/pki/peer-dialler.ts";
+import { servedCertificate } from "../../../adapters/pki/served.ts";
+import type { World } from "../../../world/world.ts";
+import { settingOf } from "../../../engine/observe/member-start.ts";
 
 /** Milliseconds for a peer listener to show its certificate. */
 const dialTimeoutMs = 2_000;

@@ -1,12 +1,12 @@
 /** Asks the hosts for the names that the steps of a plan need. DNS may be slow, so no other plan waits for it. */
-import { isIpHost } from "../../../cluster-file/any-address.js";
-import { ifQuorateError } from "../../../base/errors/errors.js";
-import type { HostAction } from "../../../adapters/host/host.js";
-import { reachableHost } from "../../../engine/observe/observation.js";
-import { needsIn, withNeed } from "../../../engine/plan/hazards/needs.js";
-import { platformKeeps } from "../../../platforms/of-cluster.js";
-import type { World } from "../../../world/world.js";
-import { planOf, type PlanOptions, type Survey } from "./survey.js";
+import { isIpHost } from "../../../cluster-file/any-address.ts";
+import { ifQuorateError } from "../../../base/errors/errors.ts";
+import type { HostAction } from "../../../adapters/host/host.ts";
+import { reachableHost } from "../../../engine/observe/observation.ts";
+import { needsIn, withNeed } from "../../../engine/plan/hazards/needs.ts";
+import { platformKeeps } from "../../../platforms/of-cluster.ts";
+import type { World } from "../../../world/world.ts";
+import { planOf, type PlanOptions, type Survey } from "./survey.ts";
 
 /** The name of a pod or a container may resolve only once it runs, so only quorate's own members are checked. */
 export async function withNamesResolved(

@@ -1,6 +1,6 @@
 /** Chooses the revision of a compaction. At a rewrite, etcd would destroy live keys (etcd-io/etcd#22376). */
-import { asEtcdError, EtcdError, isRewriteAt, type Member } from "../../../adapters/etcd/cluster.js";
-import type { Rewrites } from "../../../engine/plan/upkeep.js";
+import { asEtcdError, EtcdError, isRewriteAt, type Member } from "../../../adapters/etcd/cluster.ts";
+import type { Rewrites } from "../../../engine/plan/upkeep.ts";
 
 export interface SafeRevision {
   /** The wanted revision or an earlier one, which may be compacted already; undefined when none is known to be safe. */

@@ -1,17 +1,17 @@
 /** Add to a survey what maintaining the database needs. Only the members' API is asked. */
-import { specBehind, type Connection } from "../../../cluster-file/connection.js";
-import { QuorateError } from "../../../base/errors/errors.js";
-import type { Spec } from "../../../cluster-file/spec.js";
-import { wasFound } from "../../../cluster-file/target.js";
-import { factsOf } from "../../../engine/observe/facts-of.js";
-import { ifEtcdFails } from "../../../adapters/etcd/cluster.js";
-import { isFragmented, isTight, type DefragThreshold } from "../../../engine/observe/database.js";
-import { endpointsIn, servingIn, servingUrl } from "../../../engine/observe/observation.js";
-import { compareHashes, judgeHashes, type HashComparison } from "../../../engine/observe/hashes.js";
-import { noUpkeep, type Upkeep } from "../../../engine/plan/upkeep.js";
-import { safeRevision } from "./safe-revision.js";
-import type { Survey } from "./survey.js";
-import type { World } from "../../../world/world.js";
+import { specBehind, type Connection } from "../../../cluster-file/connection.ts";
+import { QuorateError } from "../../../base/errors/errors.ts";
+import type { Spec } from "../../../cluster-file/spec.ts";
+import { wasFound } from "../../../cluster-file/target.ts";
+import { factsOf } from "../../../engine/observe/facts-of.ts";
+import { ifEtcdFails } from "../../../adapters/etcd/cluster.ts";
+import { isFragmented, isTight, type DefragThreshold } from "../../../engine/observe/database.ts";
+import { endpointsIn, servingIn, servingUrl } from "../../../engine/observe/observation.ts";
+import { compareHashes, judgeHashes, type HashComparison } from "../../../engine/observe/hashes.ts";
+import { noUpkeep, type Upkeep } from "../../../engine/plan/upkeep.ts";
+import { safeRevision } from "./safe-revision.ts";
+import type { Survey } from "./survey.ts";
+import type { World } from "../../../world/world.ts";
 
 export interface DatabaseSurveyOptions extends Pick<Upkeep, "removedFirst"> {
   readonly force?: boolean;

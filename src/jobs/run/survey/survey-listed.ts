@@ -1,12 +1,12 @@
 /** The survey of a cluster of which only endpoints are known. Its members are those of etcd's member list. */
-import { byHand, quorate } from "../../../base/errors/advice.js";
-import { QuorateError } from "../../../base/errors/errors.js";
-import { compareVersions, oldestFirst } from "../../../base/versions/versions.js";
-import type { Connection } from "../../../cluster-file/connection.js";
-import { servingIn, type ListedObservation } from "../../../engine/observe/observation.js";
-import { observeListed, servingVoters } from "../../../engine/observe/observe-listed.js";
-import type { UpkeepWorld } from "../../../world/upkeep-world.js";
-import type { Survey } from "./survey.js";
+import { byHand, quorate } from "../../../base/errors/advice.ts";
+import { QuorateError } from "../../../base/errors/errors.ts";
+import { compareVersions, oldestFirst } from "../../../base/versions/versions.ts";
+import type { Connection } from "../../../cluster-file/connection.ts";
+import { servingIn, type ListedObservation } from "../../../engine/observe/observation.ts";
+import { observeListed, servingVoters } from "../../../engine/observe/observe-listed.ts";
+import type { UpkeepWorld } from "../../../world/upkeep-world.ts";
+import type { Survey } from "./survey.ts";
 
 /** Earlier versions report neither the size in use nor how far a member has applied its log. */
 const oldestVersion = "3.4.0";

@@ -1,17 +1,17 @@
 /** What the manifests say in place of the cluster file. */
-import type { MemberList } from "../../../cluster-file/member-list.js";
-import type { Formed } from "../../../adapters/records/ledger.js";
-import type { Spec } from "../../../cluster-file/spec.js";
-import { hasPlace } from "../../../cluster-file/target.js";
-import { oldestFirst } from "../../../base/versions/versions.js";
-import { QuorateError } from "../../../base/errors/errors.js";
-import { again, byHand, joined } from "../../../base/errors/advice.js";
-import { dataAgeOn } from "../../../engine/observe/in-place.js";
-import { reachableHost, servingIn, type Observation } from "../../../engine/observe/observation.js";
-import { settingsIn } from "../../../engine/observe/settings-in-force.js";
-import type { World } from "../../../world/world.js";
-import { startIn, startOf } from "../../../engine/observe/member-start.js";
-import { lastBackupOf } from "../../connect/machines/last-backup.js";
+import type { MemberList } from "../../../cluster-file/member-list.ts";
+import type { Formed } from "../../../adapters/records/ledger.ts";
+import type { Spec } from "../../../cluster-file/spec.ts";
+import { hasPlace } from "../../../cluster-file/target.ts";
+import { oldestFirst } from "../../../base/versions/versions.ts";
+import { QuorateError } from "../../../base/errors/errors.ts";
+import { again, byHand, joined } from "../../../base/errors/advice.ts";
+import { dataAgeOn } from "../../../engine/observe/in-place.ts";
+import { reachableHost, servingIn, type Observation } from "../../../engine/observe/observation.ts";
+import { settingsIn } from "../../../engine/observe/settings-in-force.ts";
+import type { World } from "../../../world/world.ts";
+import { startIn, startOf } from "../../../engine/observe/member-start.ts";
+import { lastBackupOf } from "../../connect/machines/last-backup.ts";
 
 export interface Pods {
   /** The oldest, since new data must suit every node. */

@@ -1,12 +1,12 @@
 /** Adds the owners' start scripts to the spec of members that were found, and records their notes on this machine. */
-import type { Spec } from "../../../cluster-file/spec.js";
-import type { StartScript } from "../../../cluster-file/start-script.js";
-import { wasFound } from "../../../cluster-file/target.js";
-import { equal } from "../../../engine/observe/facts.js";
-import { foreseeScript } from "../../../engine/observe/foresee-script.js";
-import { reachableHost, type Observation } from "../../../engine/observe/observation.js";
-import { knownNotes, notesFor, notesToRecord } from "../../../engine/observe/script-notes.js";
-import type { World } from "../../../world/world.js";
+import type { Spec } from "../../../cluster-file/spec.ts";
+import type { StartScript } from "../../../cluster-file/start-script.ts";
+import { wasFound } from "../../../cluster-file/target.ts";
+import { equal } from "../../../engine/observe/facts.ts";
+import { foreseeScript } from "../../../engine/observe/foresee-script.ts";
+import { reachableHost, type Observation } from "../../../engine/observe/observation.ts";
+import { knownNotes, notesFor, notesToRecord } from "../../../engine/observe/script-notes.ts";
+import type { World } from "../../../world/world.ts";
 
 export async function withStartScripts(spec: Spec, { ledger }: World, observation: Observation): Promise<Spec> {
   if (!wasFound(spec)) return spec;

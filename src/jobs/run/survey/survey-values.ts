@@ -1,22 +1,22 @@
 /** What a plan is made from: a survey, and the choices of the operator. Types only. */
-import type { Formed } from "../../../adapters/records/ledger.js";
-import type { CaChange } from "../../../adapters/records/shared/shared-records.js";
-import type { Connection } from "../../../cluster-file/connection.js";
-import type { Spec } from "../../../cluster-file/spec.js";
-import type { UserAddition } from "../../../cluster-file/user-addition.js";
-import type { LaterAuth, NewData } from "../../../data/salvage/order.js";
-import type { Diagnosis } from "../../../engine/recovery/diagnosis.js";
-import type { HashComparison } from "../../../engine/observe/hashes.js";
-import type { Observation } from "../../../engine/observe/observation.js";
-import type { KnownClient } from "../../../engine/plan/clients/client-problems.js";
-import type { ClientChoices } from "../../../engine/plan/clients/scene.js";
-import type { TlsOutlook } from "../../../engine/plan/connections/simulate.js";
-import type { Problem } from "../../../engine/plan/plan.js";
-import type { PlanRequest } from "../../../engine/plan/request.js";
-import type { Restoration } from "../../../engine/plan/restoration.js";
-import type { Upkeep } from "../../../engine/plan/upkeep.js";
-import type { UpgradePath } from "./upgrade-path.js";
-import type { UnresolvedNames } from "../../../engine/plan/hazards/names.js";
+import type { Formed } from "../../../adapters/records/ledger.ts";
+import type { CaChange } from "../../../adapters/records/shared/shared-records.ts";
+import type { Connection } from "../../../cluster-file/connection.ts";
+import type { Spec } from "../../../cluster-file/spec.ts";
+import type { UserAddition } from "../../../cluster-file/user-addition.ts";
+import type { LaterAuth, NewData } from "../../../data/salvage/order.ts";
+import type { Diagnosis } from "../../../engine/recovery/diagnosis.ts";
+import type { HashComparison } from "../../../engine/observe/hashes.ts";
+import type { Observation } from "../../../engine/observe/observation.ts";
+import type { KnownClient } from "../../../engine/plan/clients/client-problems.ts";
+import type { ClientChoices } from "../../../engine/plan/clients/scene.ts";
+import type { TlsOutlook } from "../../../engine/plan/connections/simulate.ts";
+import type { Problem } from "../../../engine/plan/plan.ts";
+import type { PlanRequest } from "../../../engine/plan/request.ts";
+import type { Restoration } from "../../../engine/plan/restoration.ts";
+import type { Upkeep } from "../../../engine/plan/upkeep.ts";
+import type { UpgradePath } from "./upgrade-path.ts";
+import type { UnresolvedNames } from "../../../engine/plan/hazards/names.ts";
 
 export interface Survey<C extends Connection = Spec> {
   /**

@@ -1,12 +1,12 @@
 /** The sources from which a survey chooses the version. */
-import type { Formed } from "../../../adapters/records/ledger.js";
-import { QuorateError } from "../../../base/errors/errors.js";
-import { oldestFirst } from "../../../base/versions/versions.js";
-import type { Spec } from "../../../cluster-file/spec.js";
-import { factsOf } from "../../../engine/observe/facts-of.js";
-import { startOf } from "../../../engine/observe/member-start.js";
-import { reachableHost, type Observation } from "../../../engine/observe/observation.js";
-import type { Goal } from "../../../engine/plan/plan.js";
+import type { Formed } from "../../../adapters/records/ledger.ts";
+import { QuorateError } from "../../../base/errors/errors.ts";
+import { oldestFirst } from "../../../base/versions/versions.ts";
+import type { Spec } from "../../../cluster-file/spec.ts";
+import { factsOf } from "../../../engine/observe/facts-of.ts";
+import { startOf } from "../../../engine/observe/member-start.ts";
+import { reachableHost, type Observation } from "../../../engine/observe/observation.ts";
+import type { Goal } from "../../../engine/plan/plan.ts";
 
 /**
  * The newest version that the units of members with data start. The records may be older: they get the version only at

@@ -1,16 +1,16 @@
 /** What a survey needs for the rule of new connections, besides its observation. */
-import { streamFile } from "../../../adapters/host/stream-file.js";
-import { certificatesIn, validityOf } from "../../../adapters/pki/pem.js";
-import { crlIn } from "../../../adapters/pki/read-crl.js";
-import { ifQuorateError } from "../../../base/errors/errors.js";
-import type { Crl } from "../../../base/tls/side.js";
-import type { MemberSpec } from "../../../cluster-file/spec.js";
-import { installedSets } from "../../../engine/observe/member-tls.js";
-import { reachableHost, type Observation } from "../../../engine/observe/observation.js";
-import { perMember } from "../../../engine/observe/observe.js";
-import { questionAbout } from "../../../engine/observe/question.js";
-import type { TlsOutlook } from "../../../engine/plan/connections/simulate.js";
-import type { HostSite } from "../../../world/upkeep-world.js";
+import { streamFile } from "../../../adapters/host/stream-file.ts";
+import { certificatesIn, validityOf } from "../../../adapters/pki/pem.ts";
+import { crlIn } from "../../../adapters/pki/read-crl.ts";
+import { ifQuorateError } from "../../../base/errors/errors.ts";
+import type { Crl } from "../../../base/tls/side.ts";
+import type { MemberSpec } from "../../../cluster-file/spec.ts";
+import { installedSets } from "../../../engine/observe/member-tls.ts";
+import { reachableHost, type Observation } from "../../../engine/observe/observation.ts";
+import { perMember } from "../../../engine/observe/observe.ts";
+import { questionAbout } from "../../../engine/observe/question.ts";
+import type { TlsOutlook } from "../../../engine/plan/connections/simulate.ts";
+import type { HostSite } from "../../../world/upkeep-world.ts";
 
 /** A larger CRL is not read, and counts as unknown. */
 const largestCrlBytes = 1 << 20;

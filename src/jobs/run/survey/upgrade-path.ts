@@ -1,17 +1,17 @@
 /** The version to upgrade to, the cluster file with that version, and the path to it through versions on offer. */
-import type { Advice } from "../../../base/errors/advised.js";
-import { adviceFor } from "../../../platforms/of-cluster.js";
-import { parseYaml } from "../../../base/files/yaml.js";
-import { QuorateError } from "../../../base/errors/errors.js";
-import { withLineFeeds } from "../../../base/files/user-text.js";
-import { observe } from "../../../engine/observe/observe.js";
-import { targetOf, hopsBetween } from "../../../base/versions/hops.js";
-import type { Spec } from "../../../cluster-file/spec.js";
-import type { World } from "../../../world/world.js";
-import type { Hazard } from "../../../base/versions/known-hazards.js";
-import { hazardNamed, isNeverWritten } from "../../../base/versions/hazards.js";
-import type { Problem } from "../../../engine/plan/plan.js";
-import { lineOf } from "../../../base/versions/versions.js";
+import type { Advice } from "../../../base/errors/advised.ts";
+import { adviceFor } from "../../../platforms/of-cluster.ts";
+import { parseYaml } from "../../../base/files/yaml.ts";
+import { QuorateError } from "../../../base/errors/errors.ts";
+import { withLineFeeds } from "../../../base/files/user-text.ts";
+import { observe } from "../../../engine/observe/observe.ts";
+import { targetOf, hopsBetween } from "../../../base/versions/hops.ts";
+import type { Spec } from "../../../cluster-file/spec.ts";
+import type { World } from "../../../world/world.ts";
+import type { Hazard } from "../../../base/versions/known-hazards.ts";
+import { hazardNamed, isNeverWritten } from "../../../base/versions/hazards.ts";
+import type { Problem } from "../../../engine/plan/plan.ts";
+import { lineOf } from "../../../base/versions/versions.ts";
 
 /**
  * The version that an upgrade goes to.

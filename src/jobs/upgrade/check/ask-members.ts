@@ -1,24 +1,24 @@
 /** What the members' API shows, joined with what was found where they run. Nothing is changed. */
-import type { ListedMember, Member, MemberStatus } from "../../../adapters/etcd/cluster.js";
-import { lineOf } from "../../../base/versions/versions.js";
-import { isLoopback } from "../../../cluster-file/address.js";
-import { addressIn, isAnyAddress } from "../../../cluster-file/any-address.js";
-import { specBehind, type Connection } from "../../../cluster-file/connection.js";
-import { saveDatabase } from "../../../data/salvage/served-database.js";
-import { accessTo } from "../../../engine/diagnosis/evidence/access.js";
-import type { MemberEvidence } from "../../../engine/diagnosis/evidence/cluster-evidence.js";
-import { evidenceOf } from "../../../engine/diagnosis/evidence/of-observation.js";
-import { siteOf } from "../../../engine/diagnosis/site-of.js";
-import { commandLineFlags } from "../../../engine/observe/flags.js";
-import { freshest } from "../../../engine/observe/member-list.js";
-import type { Observation } from "../../../engine/observe/observation.js";
-import { observeEndpoints } from "../../../engine/observe/observe.js";
-import { observeMembers } from "../../../engine/observe/observe-members.js";
-import type { LiveMember, MemberSettings, SeenUpgrade } from "../../../engine/upgrade/check.js";
-import type { Site, SiteMember } from "../../../platforms/site.js";
-import type { ConnectionWorld } from "../../../world/world.js";
-import { settingsOf } from "../../../engine/observe/settings/values.js";
-import type { MemberPlace, Subject } from "./subject.js";
+import type { ListedMember, Member, MemberStatus } from "../../../adapters/etcd/cluster.ts";
+import { lineOf } from "../../../base/versions/versions.ts";
+import { isLoopback } from "../../../cluster-file/address.ts";
+import { addressIn, isAnyAddress } from "../../../cluster-file/any-address.ts";
+import { specBehind, type Connection } from "../../../cluster-file/connection.ts";
+import { saveDatabase } from "../../../data/salvage/served-database.ts";
+import { accessTo } from "../../../engine/diagnosis/evidence/access.ts";
+import type { MemberEvidence } from "../../../engine/diagnosis/evidence/cluster-evidence.ts";
+import { evidenceOf } from "../../../engine/diagnosis/evidence/of-observation.ts";
+import { siteOf } from "../../../engine/diagnosis/site-of.ts";
+import { commandLineFlags } from "../../../engine/observe/flags.ts";
+import { freshest } from "../../../engine/observe/member-list.ts";
+import type { Observation } from "../../../engine/observe/observation.ts";
+import { observeEndpoints } from "../../../engine/observe/observe.ts";
+import { observeMembers } from "../../../engine/observe/observe-members.ts";
+import type { LiveMember, MemberSettings, SeenUpgrade } from "../../../engine/upgrade/check.ts";
+import type { Site, SiteMember } from "../../../platforms/site.ts";
+import type { ConnectionWorld } from "../../../world/world.ts";
+import { settingsOf } from "../../../engine/observe/settings/values.ts";
+import type { MemberPlace, Subject } from "./subject.ts";
 
 export interface AskedCluster extends Pick<SeenUpgrade, "listed" | "silence" | "here" | "v2Access"> {
   readonly subjects: readonly Subject[];

@@ -1,29 +1,29 @@
 /** Copies each member's data, starts the new version on it, and judges the upgrade. One copy exists at a time. */
 import { join } from "node:path";
-import { byHand } from "../../../base/errors/advice.js";
-import { QuorateError } from "../../../base/errors/errors.js";
-import { inWorkFolder } from "../../../base/files/work-folder.js";
-import { newestKnownLine } from "../../../base/versions/known-versions.js";
-import { isExactVersion, minorsApart, oldestFirst } from "../../../base/versions/versions.js";
-import type { Program } from "../../../data/backup/throw-away.js";
-import { certificateFaults } from "../../../data/upgrade/certificate-rules.js";
-import { copyDatabaseAlone, copyMember, type MemberCopy } from "../../../data/upgrade/copy-member.js";
-import type { TrialOutcome } from "../../../data/upgrade/member-data.js";
-import type { SeenCertificates } from "../../../data/upgrade/member-tls.js";
-import { tryPeers, type Programs } from "../../../data/upgrade/try-peers.js";
-import { tryVersion } from "../../../data/upgrade/try-version.js";
-import { diagnose } from "../../../engine/diagnosis/diagnose.js";
-import type { ClusterEvidence } from "../../../engine/diagnosis/evidence/cluster-evidence.js";
-import { raftMembers } from "../../../engine/recovery/raft-members.js";
-import type { Lack, SeenMember, UpgradeCheck } from "../../../engine/upgrade/check.js";
-import { judgeUpgrade } from "../../../engine/upgrade/judge-upgrade.js";
-import { flagsToTry, unknownFlags } from "../../../engine/upgrade/settings.js";
-import { targetAfter, versionOf } from "../../../engine/upgrade/target.js";
-import { needsPatchFirst } from "../../../engine/upgrade/versions.js";
-import { valuesOf, type AskedCluster } from "./ask-members.js";
-import { lackOf } from "./places.js";
-import { readTls } from "./read-tls.js";
-import type { Subject } from "./subject.js";
+import { byHand } from "../../../base/errors/advice.ts";
+import { QuorateError } from "../../../base/errors/errors.ts";
+import { inWorkFolder } from "../../../base/files/work-folder.ts";
+import { newestKnownLine } from "../../../base/versions/known-versions.ts";
+import { isExactVersion, minorsApart, oldestFirst } from "../../../base/versions/versions.ts";
+import type { Program } from "../../../data/backup/throw-away.ts";
+import { certificateFaults } from "../../../data/upgrade/certificate-rules.ts";
+import { copyDatabaseAlone, copyMember, type MemberCopy } from "../../../data/upgrade/copy-member.ts";
+import type { TrialOutcome } from "../../../data/upgrade/member-data.ts";
+import type { SeenCertificates } from "../../../data/upgrade/member-tls.ts";
+import { tryPeers, type Programs } from "../../../data/upgrade/try-peers.ts";
+import { tryVersion } from "../../../data/upgrade/try-version.ts";
+import { diagnose } from "../../../engine/diagnosis/diagnose.ts";
+import type { ClusterEvidence } from "../../../engine/diagnosis/evidence/cluster-evidence.ts";
+import { raftMembers } from "../../../engine/recovery/raft-members.ts";
+import type { Lack, SeenMember, UpgradeCheck } from "../../../engine/upgrade/check.ts";
+import { judgeUpgrade } from "../../../engine/upgrade/judge-upgrade.ts";
+import { flagsToTry, unknownFlags } from "../../../engine/upgrade/settings.ts";
+import { targetAfter, versionOf } from "../../../engine/upgrade/target.ts";
+import { needsPatchFirst } from "../../../engine/upgrade/versions.ts";
+import { valuesOf, type AskedCluster } from "./ask-members.ts";
+import { lackOf } from "./places.ts";
+import { readTls } from "./read-tls.ts";
+import type { Subject } from "./subject.ts";
 
 export interface Checking {
   /** An exact version, or a minor version. Default: the next minor version. */

@@ -1,19 +1,19 @@
 /** Opens the places of a target's members, to read them. */
-import type { Host } from "../../../adapters/host/host.js";
-import { QuorateError } from "../../../base/errors/errors.js";
-import type { Connection } from "../../../cluster-file/connection.js";
-import type { Machines } from "../../../cluster-file/machines.js";
-import { clusterTargetOf, placeOf } from "../../../cluster-file/target.js";
-import { hostName, machineAt, targetsOf } from "../../connect/discovery/target.js";
-import { findMember } from "../../connect/discovery/find-member.js";
-import { placeInContainer, placeInFile, placeOnMachine } from "./places.js";
-import type { MemberPlace } from "./subject.js";
-import { openInTurn, servingStartIn } from "../../connect/workload/open-in-turn.js";
-import { openBareHost } from "../../../world/open-hosts.js";
-import { openPlace } from "../../../world/open-place.js";
-import type { ConnectionWorld } from "../../../world/world.js";
-import type { ClusterOptions } from "../../connect/context.js";
-import { memberHere, membersHere } from "../../connect/here/search.js";
+import type { Host } from "../../../adapters/host/host.ts";
+import { QuorateError } from "../../../base/errors/errors.ts";
+import type { Connection } from "../../../cluster-file/connection.ts";
+import type { Machines } from "../../../cluster-file/machines.ts";
+import { clusterTargetOf, placeOf } from "../../../cluster-file/target.ts";
+import { hostName, machineAt, targetsOf } from "../../connect/discovery/target.ts";
+import { findMember } from "../../connect/discovery/find-member.ts";
+import { placeInContainer, placeInFile, placeOnMachine } from "./places.ts";
+import type { MemberPlace } from "./subject.ts";
+import { openInTurn, servingStartIn } from "../../connect/workload/open-in-turn.ts";
+import { openBareHost } from "../../../world/open-hosts.ts";
+import { openPlace } from "../../../world/open-place.ts";
+import type { ConnectionWorld } from "../../../world/world.ts";
+import type { ClusterOptions } from "../../connect/context.ts";
+import { memberHere, membersHere } from "../../connect/here/search.ts";
 
 interface Opening extends Pick<ClusterOptions, "sudoPassword">, Pick<ConnectionWorld, "cluster" | "containers"> {
   /** The host is closed when the work has ended. */

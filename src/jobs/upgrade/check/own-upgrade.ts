@@ -1,19 +1,19 @@
 /** What refuses quorate's own upgrade: the findings of the check that the plan itself does not mend. */
-import type { Remedy } from "../../../base/errors/remedy.js";
-import { certificateFaults } from "../../../data/upgrade/certificate-rules.js";
-import { diagnose } from "../../../engine/diagnosis/diagnose.js";
-import { startOf } from "../../../engine/observe/member-start.js";
-import { reachableHost } from "../../../engine/observe/observation.js";
-import type { Plan, Problem } from "../../../engine/plan/plan.js";
-import { faultFindings, unreadFinding } from "../../../engine/upgrade/certificates.js";
-import type { UpgradeFinding } from "../../../engine/upgrade/check.js";
-import { againstRestart, asObstacle, restartExamination } from "../../../engine/upgrade/restart.js";
-import { adviceFor, siteOfCluster } from "../../../platforms/of-cluster.js";
-import type { World } from "../../../world/world.js";
-import type { Survey } from "../../run/survey/survey.js";
-import { examineCluster } from "../../doctor/examine-cluster.js";
-import { readTls, tlsOnHost } from "./read-tls.js";
-import { replacesCertificates } from "../../../engine/steps/kinds.js";
+import type { Remedy } from "../../../base/errors/remedy.ts";
+import { certificateFaults } from "../../../data/upgrade/certificate-rules.ts";
+import { diagnose } from "../../../engine/diagnosis/diagnose.ts";
+import { startOf } from "../../../engine/observe/member-start.ts";
+import { reachableHost } from "../../../engine/observe/observation.ts";
+import type { Plan, Problem } from "../../../engine/plan/plan.ts";
+import { faultFindings, unreadFinding } from "../../../engine/upgrade/certificates.ts";
+import type { UpgradeFinding } from "../../../engine/upgrade/check.ts";
+import { againstRestart, asObstacle, restartExamination } from "../../../engine/upgrade/restart.ts";
+import { adviceFor, siteOfCluster } from "../../../platforms/of-cluster.ts";
+import type { World } from "../../../world/world.ts";
+import type { Survey } from "../../run/survey/survey.ts";
+import { examineCluster } from "../../doctor/examine-cluster.ts";
+import { readTls, tlsOnHost } from "./read-tls.ts";
+import { replacesCertificates } from "../../../engine/steps/kinds.ts";
 
 /** The plan writes each unit anew, and starts the member with it. */
 const byEveryPlan: readonly Remedy["kind"][] = ["start", "restart", "set-version"];

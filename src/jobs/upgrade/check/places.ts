@@ -1,24 +1,24 @@
 /** The settings and the files of a member, wherever it runs. Nothing is changed. */
-import type { Host, Reachable } from "../../../adapters/host/host.js";
-import { byHand, quorate, repeating } from "../../../base/errors/advice.js";
-import type { QuorateError } from "../../../base/errors/errors.js";
-import type { HostSpec, MemberSpec, Spec } from "../../../cluster-file/spec.js";
-import { containerService, memberOf } from "../../../cluster-file/workload-spec.js";
-import type { WorkloadMember } from "../../../cluster-file/workload.js";
-import { variableOf } from "../../../cluster-file/flags/lines.js";
-import type { DataPlace } from "../../../data/salvage/folders.js";
-import { MemberFiles } from "../../../data/salvage/member-files.js";
-import type { Flags } from "../../../engine/observe/flags.js";
-import { startOf } from "../../../engine/observe/member-start.js";
-import { questionAbout, questionFor } from "../../../engine/observe/question.js";
-import type { Lack, MemberSettings, Setting } from "../../../engine/upgrade/check.js";
-import { originAt, platformKeeps } from "../../../platforms/of-cluster.js";
-import type { Origin } from "../../../platforms/site.js";
-import type { FoundMember } from "../../connect/discovery/find-member.js";
-import { subjectOfFound } from "../../doctor/hosts/found-subject.js";
-import { settingsOf } from "../../../engine/observe/settings/values.js";
-import { tlsOnHost } from "./read-tls.js";
-import type { MemberPlace } from "./subject.js";
+import type { Host, Reachable } from "../../../adapters/host/host.ts";
+import { byHand, quorate, repeating } from "../../../base/errors/advice.ts";
+import type { QuorateError } from "../../../base/errors/errors.ts";
+import type { HostSpec, MemberSpec, Spec } from "../../../cluster-file/spec.ts";
+import { containerService, memberOf } from "../../../cluster-file/workload-spec.ts";
+import type { WorkloadMember } from "../../../cluster-file/workload.ts";
+import { variableOf } from "../../../cluster-file/flags/lines.ts";
+import type { DataPlace } from "../../../data/salvage/folders.ts";
+import { MemberFiles } from "../../../data/salvage/member-files.ts";
+import type { Flags } from "../../../engine/observe/flags.ts";
+import { startOf } from "../../../engine/observe/member-start.ts";
+import { questionAbout, questionFor } from "../../../engine/observe/question.ts";
+import type { Lack, MemberSettings, Setting } from "../../../engine/upgrade/check.ts";
+import { originAt, platformKeeps } from "../../../platforms/of-cluster.ts";
+import type { Origin } from "../../../platforms/site.ts";
+import type { FoundMember } from "../../connect/discovery/find-member.ts";
+import { subjectOfFound } from "../../doctor/hosts/found-subject.ts";
+import { settingsOf } from "../../../engine/observe/settings/values.ts";
+import { tlsOnHost } from "./read-tls.ts";
+import type { MemberPlace } from "./subject.ts";
 
 export const lackOf = ({ message, instructions }: QuorateError): Lack => ({
   why: message,

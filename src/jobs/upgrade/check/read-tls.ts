@@ -1,13 +1,13 @@
 /** Reads the certificate files with which a member will start. Private keys stay in memory. */
 import { posix } from "node:path";
-import type { Host } from "../../../adapters/host/host.js";
-import { Secret } from "../../../adapters/pki/secret.js";
-import { ifQuorateError } from "../../../base/errors/errors.js";
-import type { MemberTls } from "../../../data/upgrade/member-tls.js";
-import { peerKeyFlags } from "../../../data/upgrade/try-peers.js";
-import type { Flags } from "../../../engine/observe/flags.js";
-import { settingsOf } from "../../../engine/observe/settings/values.js";
-import type { TlsSource } from "./subject.js";
+import type { Host } from "../../../adapters/host/host.ts";
+import { Secret } from "../../../adapters/pki/secret.ts";
+import { ifQuorateError } from "../../../base/errors/errors.ts";
+import type { MemberTls } from "../../../data/upgrade/member-tls.ts";
+import { peerKeyFlags } from "../../../data/upgrade/try-peers.ts";
+import type { Flags } from "../../../engine/observe/flags.ts";
+import { settingsOf } from "../../../engine/observe/settings/values.ts";
+import type { TlsSource } from "./subject.ts";
 
 const clientFlags = ["cert-file", "trusted-ca-file", "client-crl-file"];
 const peerFlags = ["peer-cert-file", "peer-client-cert-file", "peer-trusted-ca-file", "peer-crl-file"];

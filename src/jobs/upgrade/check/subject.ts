@@ -1,7 +1,7 @@
 /** The ways to one member that a check has. Types only. */
-import type { DatabaseSource, OpenFiles } from "../../../data/upgrade/copy-member.js";
-import type { Lack, MemberSettings, SeenMember } from "../../../engine/upgrade/check.js";
-import type { Origin } from "../../../platforms/site.js";
+import type { DatabaseSource, OpenFiles } from "../../../data/upgrade/copy-member.ts";
+import type { Lack, MemberSettings, SeenMember } from "../../../engine/upgrade/check.ts";
+import type { Origin } from "../../../platforms/site.ts";
 
 /** What was found where a member runs. */
 export interface MemberPlace {

@@ -1,5 +1,5 @@
 /** Objects of the API server → manifests, without what the server and Helm have added. Pure. */
-import type { Definition, ServiceManifest, SetManifest, Texts } from "./manifests.js";
+import type { Definition, ServiceManifest, SetManifest, Texts } from "./manifests.ts";
 
 const ofTools = /^(?:(?:meta\.)?helm\.sh\/|kubectl\.kubernetes\.io\/|app\.kubernetes\.io\/(?:managed-by|version)$)/;
 

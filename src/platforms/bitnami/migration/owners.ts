@@ -1,6 +1,6 @@
 /** Who else writes a StatefulSet's definition: Helm when it is called, and controllers by themselves. Pure. */
-import { adviceWord } from "../../../base/errors/advice.js";
-import type { CronJobManifest, Obstacle, SetManifest } from "./manifests.js";
+import { adviceWord } from "../../../base/errors/advice.ts";
+import type { CronJobManifest, Obstacle, SetManifest } from "./manifests.ts";
 
 /** A controller's marks outlast its work, so the owner says by this annotation that it has ended. */
 const unmanaged = "quorate/unmanaged";

@@ -1,9 +1,9 @@
 /** Probes and hooks for an image without a shell. Pure. */
-import { compareVersions, lineOf } from "../../../base/versions/versions.js";
-import { isAnyAddress } from "../../../cluster-file/any-address.js";
-import { isRemovingHook, onlySleeps } from "../stop-hook.js";
-import type { Handler, Remarks, Template, TemplateContainer } from "./manifests.js";
-import type { Variables } from "./variables.js";
+import { compareVersions, lineOf } from "../../../base/versions/versions.ts";
+import { isAnyAddress } from "../../../cluster-file/any-address.ts";
+import { isRemovingHook, onlySleeps } from "../stop-hook.ts";
+import type { Handler, Remarks, Template, TemplateContainer } from "./manifests.ts";
+import type { Variables } from "./variables.ts";
 
 const probeNames = ["livenessProbe", "readinessProbe", "startupProbe"] as const;
 type Probes = Pick<TemplateContainer, (typeof probeNames)[number]>;

@@ -1,10 +1,10 @@
 /** The pod template of Bitnami's chart → one for etcd's official image, with the same claims and settings. Pure. */
 import { posix } from "node:path";
-import { invariant } from "../../../base/errors/errors.js";
-import type { Remarks, SetManifest, StartContent, Template, TemplateContainer } from "./manifests.js";
-import type { TemplateVolume, Texts } from "./manifests.js";
-import { translateHooks, translateProbes } from "./probes.js";
-import { dataDirectory, movePassword, passwordDirectory, passwordFile, translateVariables } from "./variables.js";
+import { invariant } from "../../../base/errors/errors.ts";
+import type { Remarks, SetManifest, StartContent, Template, TemplateContainer } from "./manifests.ts";
+import type { TemplateVolume, Texts } from "./manifests.ts";
+import { translateHooks, translateProbes } from "./probes.ts";
+import { dataDirectory, movePassword, passwordDirectory, passwordFile, translateVariables } from "./variables.ts";
 
 /** Both images have it on their PATH. `helm upgrade` puts the old image back, and leaves this command. */
 export const program = "etcd";

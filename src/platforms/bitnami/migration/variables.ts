@@ -1,6 +1,6 @@
 /** The variables of Bitnami's container → those with which etcd alone has the same settings. Pure. */
-import { everyFlag, flagsOf, variableOf, words } from "../../../cluster-file/flags/lines.js";
-import type { Remarks, SecretKey, StartContent, TemplateVariable, Texts } from "./manifests.js";
+import { everyFlag, flagsOf, variableOf, words } from "../../../cluster-file/flags/lines.ts";
+import type { Remarks, SecretKey, StartContent, TemplateVariable, Texts } from "./manifests.ts";
 
 export const dataDirectory = "/bitnami/etcd/data";
 export const passwordDirectory = "/etc/etcd-root";

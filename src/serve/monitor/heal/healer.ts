@@ -1,30 +1,30 @@
 /** Gives the policy what the monitor observes, and does what it decides. Each cluster has one. */
-import { pauseOf } from "../../../adapters/records/healing.js";
-import { noHealing, type HealSpec } from "../../../cluster-file/heal.js";
-import { milliseconds } from "../../../base/time/monotonic.js";
-import { deadlineOf } from "../../../engine/observe/health.js";
-import type { ApiState } from "../../../jobs/watch/api.js";
-import type { HealingPause, HealingState, RunRow } from "../state.js";
-import type { Watched } from "../watched.js";
-import { backUpFirst, carryOut } from "./carry-out.js";
-import { seeDoctor, withinGrace, type Decision, type Hold } from "../../../jobs/heal/decision.js";
-import type { Case } from "../../../jobs/heal/case.js";
-import { unfinishedIn } from "../../../jobs/heal/for-unfinished.js";
-import { IncidentLog } from "./incident-log.js";
-import { signsIn } from "./incident-story.js";
-import { troubleIn } from "./incidents.js";
-import { decide } from "../../../jobs/heal/policy.js";
-import { reconcile } from "./reconcile.js";
-import { isServingVoter, sightOf, withSight, type History, type Seen } from "../../../jobs/heal/sight.js";
-import { spareStates } from "./spares.js";
+import { pauseOf } from "../../../adapters/records/healing.ts";
+import { noHealing, type HealSpec } from "../../../cluster-file/heal.ts";
+import { milliseconds } from "../../../base/time/monotonic.ts";
+import { deadlineOf } from "../../../engine/observe/health.ts";
+import type { ApiState } from "../../../jobs/watch/api.ts";
+import type { HealingPause, HealingState, RunRow } from "../state.ts";
+import type { Watched } from "../watched.ts";
+import { backUpFirst, carryOut } from "./carry-out.ts";
+import { seeDoctor, withinGrace, type Decision, type Hold } from "../../../jobs/heal/decision.ts";
+import type { Case } from "../../../jobs/heal/case.ts";
+import { unfinishedIn } from "../../../jobs/heal/for-unfinished.ts";
+import { IncidentLog } from "./incident-log.ts";
+import { signsIn } from "./incident-story.ts";
+import { troubleIn } from "./incidents.ts";
+import { decide } from "../../../jobs/heal/policy.ts";
+import { reconcile } from "./reconcile.ts";
+import { isServingVoter, sightOf, withSight, type History, type Seen } from "../../../jobs/heal/sight.ts";
+import { spareStates } from "./spares.ts";
 import {
   dayMs,
   noHealingMemory,
   repairsToday,
   type HealingMemory,
   type StoredIncident,
-} from "../../../jobs/heal/stored.js";
-import { heardLinks } from "../../../engine/observe/unheard-peers.js";
+} from "../../../jobs/heal/stored.ts";
+import { heardLinks } from "../../../engine/observe/unheard-peers.ts";
 
 interface Setback {
   readonly hold: Hold;

@@ -1,13 +1,13 @@
 /** Keeps the incidents of one cluster, and gives each entry to the log, the metrics and the notifications. */
-import { generally } from "../../../base/errors/instructions.js";
-import type { ByHand } from "../../../base/errors/remedy.js";
-import { adviceFor } from "../../../platforms/of-cluster.js";
-import { milliseconds } from "../../../base/time/monotonic.js";
-import { journalled } from "../runs/journalled.js";
-import { messageOf } from "../problems.js";
-import type { IncidentEntry, IncidentSign, RunRow } from "../state.js";
-import type { Watched } from "../watched.js";
-import { runDoctor, seeDoctor } from "../../../jobs/heal/decision.js";
+import { generally } from "../../../base/errors/instructions.ts";
+import type { ByHand } from "../../../base/errors/remedy.ts";
+import { adviceFor } from "../../../platforms/of-cluster.ts";
+import { milliseconds } from "../../../base/time/monotonic.ts";
+import { journalled } from "../runs/journalled.ts";
+import { messageOf } from "../problems.ts";
+import type { IncidentEntry, IncidentSign, RunRow } from "../state.ts";
+import type { Watched } from "../watched.ts";
+import { runDoctor, seeDoctor } from "../../../jobs/heal/decision.ts";
 import {
   addEntry,
   adviceNow,
@@ -18,9 +18,9 @@ import {
   openIn,
   withIncident,
   type Trouble,
-} from "./incidents.js";
-import type { StoredIncident } from "../../../jobs/heal/stored.js";
-import { withCauses, withSigns, type Sign } from "./incident-story.js";
+} from "./incidents.ts";
+import type { StoredIncident } from "../../../jobs/heal/stored.ts";
+import { withCauses, withSigns, type Sign } from "./incident-story.ts";
 
 export type Entry = Omit<IncidentEntry, "at">;
 

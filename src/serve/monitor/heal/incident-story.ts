@@ -1,9 +1,9 @@
 /** What an incident keeps besides its entries: each thing that has failed, and each cause. Pure. */
-import type { StoredIncident } from "../../../jobs/heal/stored.js";
-import type { Sight } from "../../../jobs/heal/sight.js";
-import type { ApiState } from "../../../jobs/watch/api.js";
-import { isOutage } from "../outage.js";
-import type { Finding, IncidentCause, IncidentSign } from "../state.js";
+import type { StoredIncident } from "../../../jobs/heal/stored.ts";
+import type { Sight } from "../../../jobs/heal/sight.ts";
+import type { ApiState } from "../../../jobs/watch/api.ts";
+import { isOutage } from "../outage.ts";
+import type { Finding, IncidentCause, IncidentSign } from "../state.ts";
 
 export type Sign = Omit<IncidentSign, "at">;
 

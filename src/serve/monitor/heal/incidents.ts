@@ -1,13 +1,13 @@
 /** The list of incidents, newest first: when one begins and ends, its cause, and its entries. */
-import { tasksAfter, type Replacement } from "../../../cluster-file/replacements.js";
-import { isOutage as isOutageFinding } from "../../../engine/diagnosis/rank.js";
-import type { ApiState } from "../../../jobs/watch/api.js";
-import { isOutage } from "../outage.js";
-import type { Diagnosis, Incident, IncidentEntry } from "../state.js";
-import { seeDoctor } from "../../../jobs/heal/decision.js";
-import { hasFailed, type Sight } from "../../../jobs/heal/sight.js";
-import type { StoredIncident } from "../../../jobs/heal/stored.js";
-import { otherCausesOf, sureness } from "./incident-story.js";
+import { tasksAfter, type Replacement } from "../../../cluster-file/replacements.ts";
+import { isOutage as isOutageFinding } from "../../../engine/diagnosis/rank.ts";
+import type { ApiState } from "../../../jobs/watch/api.ts";
+import { isOutage } from "../outage.ts";
+import type { Diagnosis, Incident, IncidentEntry } from "../state.ts";
+import { seeDoctor } from "../../../jobs/heal/decision.ts";
+import { hasFailed, type Sight } from "../../../jobs/heal/sight.ts";
+import type { StoredIncident } from "../../../jobs/heal/stored.ts";
+import { otherCausesOf, sureness } from "./incident-story.ts";
 
 const mostIncidents = 20;
 const mostEntries = 40;

@@ -1,14 +1,14 @@
 /** Keeps the disks in the member markers current, since healing tells by them a lost disk from an unmounted one. */
 import { randomUUID } from "node:crypto";
-import { markerPath, type Host, type HostObservation } from "../../../adapters/host/host.js";
-import type { MemberSpec, Spec } from "../../../cluster-file/spec.js";
-import { holderOf } from "../../../engine/apply/lock.js";
-import { mountsOf } from "../../../engine/observe/marked-disks.js";
-import { markerText, readMarker } from "../../../engine/observe/member-marker.js";
-import { dataFolders, questionAbout } from "../../../engine/observe/question.js";
-import { stateOwnerOf } from "../../../engine/plan/desired.js";
-import { putText } from "../../../engine/steps/put-text.js";
-import type { Watched } from "../watched.js";
+import { markerPath, type Host, type HostObservation } from "../../../adapters/host/host.ts";
+import type { MemberSpec, Spec } from "../../../cluster-file/spec.ts";
+import { holderOf } from "../../../engine/apply/lock.ts";
+import { mountsOf } from "../../../engine/observe/marked-disks.ts";
+import { markerText, readMarker } from "../../../engine/observe/member-marker.ts";
+import { dataFolders, questionAbout } from "../../../engine/observe/question.ts";
+import { stateOwnerOf } from "../../../engine/plan/desired.ts";
+import { putText } from "../../../engine/steps/put-text.ts";
+import type { Watched } from "../watched.ts";
 
 /** @returns undefined when the marker is right, or the member does not run on the data that is there */
 export function currentMarker(member: MemberSpec, host: HostObservation | undefined): string | undefined {

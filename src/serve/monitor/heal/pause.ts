@@ -1,12 +1,12 @@
 /** The pause for maintenance. It is in the cluster's records, so it needs no running `quorate serve`. */
-import { recordsOf, writePause } from "../../../adapters/records/healing.js";
-import { QuorateError } from "../../../base/errors/errors.js";
-import { byHand, joined } from "../../../base/errors/advice.js";
-import { specBehind, type Connection } from "../../../cluster-file/connection.js";
-import type { Context } from "../../../jobs/connect/context.js";
-import { withSharedRecords } from "../../../jobs/state/share.js";
-import type { HealingPause } from "../state.js";
-import { howToWriteFile } from "../../../cluster-file/file-advice.js";
+import { recordsOf, writePause } from "../../../adapters/records/healing.ts";
+import { QuorateError } from "../../../base/errors/errors.ts";
+import { byHand, joined } from "../../../base/errors/advice.ts";
+import { specBehind, type Connection } from "../../../cluster-file/connection.ts";
+import type { Context } from "../../../jobs/connect/context.ts";
+import { withSharedRecords } from "../../../jobs/state/share.ts";
+import type { HealingPause } from "../state.ts";
+import { howToWriteFile } from "../../../cluster-file/file-advice.ts";
 
 /**
  * It holds on this machine at once, and on the others once they have read the hosts.

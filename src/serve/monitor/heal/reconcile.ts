@@ -1,12 +1,12 @@
 /** Brings the records and the memory of healing in line with the member list, as after a kill or a takeover. */
-import { writeReplacements } from "../../../adapters/records/healing.js";
-import type { Replacement } from "../../../cluster-file/replacements.js";
-import type { Spec } from "../../../cluster-file/spec.js";
-import type { Watched } from "../watched.js";
-import type { Case } from "../../../jobs/heal/case.js";
-import { hasJoined, isUntouched, unfinishedIn } from "../../../jobs/heal/for-unfinished.js";
-import { memberIn, type Sight } from "../../../jobs/heal/sight.js";
-import { dayMs, type HealingMemory, type StoredAction } from "../../../jobs/heal/stored.js";
+import { writeReplacements } from "../../../adapters/records/healing.ts";
+import type { Replacement } from "../../../cluster-file/replacements.ts";
+import type { Spec } from "../../../cluster-file/spec.ts";
+import type { Watched } from "../watched.ts";
+import type { Case } from "../../../jobs/heal/case.ts";
+import { hasJoined, isUntouched, unfinishedIn } from "../../../jobs/heal/for-unfinished.ts";
+import { memberIn, type Sight } from "../../../jobs/heal/sight.ts";
+import { dayMs, type HealingMemory, type StoredAction } from "../../../jobs/heal/stored.ts";
 
 /** @returns whether the records have changed, so that the cluster has to be observed again */
 export async function reconcile(watched: Watched, known: Case): Promise<boolean> {

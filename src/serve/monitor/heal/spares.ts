@@ -1,14 +1,14 @@
 /** The daily check of a spare: `quorate plan` for the cluster with it added, its binaries, and its peer port. */
-import { digestOf } from "../../../base/files/digest.js";
-import type { HealSpec } from "../../../cluster-file/heal.js";
-import type { MemberSpec, Spec } from "../../../cluster-file/spec.js";
-import { closedPort, surveySpare, withSpare } from "../../../jobs/heal/spares.js";
-import type { World } from "../../../world/world.js";
-import { messageOf } from "../problems.js";
-import type { SpareState } from "../state.js";
-import type { Watched } from "../watched.js";
-import { isServingVoter } from "../../../jobs/heal/sight.js";
-import { dayMs, type HealingMemory, type SpareCheck } from "../../../jobs/heal/stored.js";
+import { digestOf } from "../../../base/files/digest.ts";
+import type { HealSpec } from "../../../cluster-file/heal.ts";
+import type { MemberSpec, Spec } from "../../../cluster-file/spec.ts";
+import { closedPort, surveySpare, withSpare } from "../../../jobs/heal/spares.ts";
+import type { World } from "../../../world/world.ts";
+import { messageOf } from "../problems.ts";
+import type { SpareState } from "../state.ts";
+import type { Watched } from "../watched.ts";
+import { isServingVoter } from "../../../jobs/heal/sight.ts";
+import { dayMs, type HealingMemory, type SpareCheck } from "../../../jobs/heal/stored.ts";
 
 const againAfterFaultMs = 600_000;
 

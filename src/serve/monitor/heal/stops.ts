@@ -1,6 +1,6 @@
 /** Ends the record of `quorate stop MEMBER` once the member has run again. Alerts need that also without healing. */
-import { endStops } from "../../../jobs/heal/end-stops.js";
-import type { Watched } from "../watched.js";
+import { endStops } from "../../../jobs/heal/end-stops.ts";
+import type { Watched } from "../watched.ts";
 
 export async function stopsTurn(watched: Watched): Promise<void> {
   const isInCharge = watched.duty?.role === "active" && watched.busy === undefined;

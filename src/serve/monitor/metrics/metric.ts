@@ -1,5 +1,5 @@
 /** How a metric is declared. A value that is unknown has no sample: 0 would be a claim. */
-import type { ClusterState, MemberState, Source } from "../state.js";
+import type { ClusterState, MemberState, Source } from "../state.ts";
 
 export type Value = number | boolean | undefined;
 export type Sample = readonly [labels: Readonly<Record<string, string>>, value: Value];

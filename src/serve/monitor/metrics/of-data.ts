@@ -1,7 +1,7 @@
 /** Metrics about the safety of the data: hashes, backups, the archive, drills and rehearsals. */
-import { drillVerdicts } from "../../../adapters/records/drill-report.js";
-import type { RehearsalState } from "../state.js";
-import { age, labelled, ofCluster, oneOf, seconds, whileFresh, type Metric, type Value } from "./metric.js";
+import { drillVerdicts } from "../../../adapters/records/drill-report.ts";
+import type { RehearsalState } from "../state.ts";
+import { age, labelled, ofCluster, oneOf, seconds, whileFresh, type Metric, type Value } from "./metric.ts";
 
 /** Without samples where no rehearsal can run, since none could replace an old result. */
 const ofRehearsal = (name: string, help: string, read: (last: RehearsalState) => Value): Metric =>

@@ -1,6 +1,6 @@
 /** Metrics about incidents and healing. */
-import type { ClusterState, Incident } from "../state.js";
-import { labelled, ofCluster, oneOf } from "./metric.js";
+import type { ClusterState, Incident } from "../state.ts";
+import { labelled, ofCluster, oneOf } from "./metric.ts";
 
 const openIncident = ({ incidents }: ClusterState): Incident | undefined =>
   incidents?.find(({ ended }) => ended === undefined);

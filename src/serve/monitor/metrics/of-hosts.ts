@@ -1,5 +1,5 @@
 /** Metrics from the hosts, and from their comparison with the cluster file. */
-import { age, labelled, ofCluster, ofMember, seconds, whileFresh, type Metric } from "./metric.js";
+import { age, labelled, ofCluster, ofMember, seconds, whileFresh, type Metric } from "./metric.ts";
 
 const ofCertificate = (name: string, help: string, field: "notBefore" | "notAfter"): Metric =>
   labelled(name, help, ({ certificates }) =>

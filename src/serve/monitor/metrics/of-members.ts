@@ -1,5 +1,5 @@
 /** Metrics from the members' API. */
-import { age, labelled, ofCluster, ofMember, ratio, seconds, whileFresh } from "./metric.js";
+import { age, labelled, ofCluster, ofMember, ratio, seconds, whileFresh } from "./metric.ts";
 
 export const memberMetrics = whileFresh("api", [
   ofCluster("voters", "Voters in the member list.", ({ quorum }) => quorum?.voters),

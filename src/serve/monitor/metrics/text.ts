@@ -1,11 +1,11 @@
 /** The text that `quorate serve` answers with at /metrics. */
-import { isOutage } from "../outage.js";
-import type { ClusterState } from "../state.js";
-import { labelled, ofCluster, oneOf, seconds, type Metric } from "./metric.js";
-import { dataMetrics } from "./of-data.js";
-import { healingMetrics } from "./of-healing.js";
-import { hostMetrics } from "./of-hosts.js";
-import { memberMetrics } from "./of-members.js";
+import { isOutage } from "../outage.ts";
+import type { ClusterState } from "../state.ts";
+import { labelled, ofCluster, oneOf, seconds, type Metric } from "./metric.ts";
+import { dataMetrics } from "./of-data.ts";
+import { healingMetrics } from "./of-healing.ts";
+import { hostMetrics } from "./of-hosts.ts";
+import { memberMetrics } from "./of-members.ts";
 
 export const metricsContentType = "text/plain; version=0.0.4; charset=utf-8";
 

@@ -1,10 +1,10 @@
 /** Turns conditions into alerts, and changes of alerts into notifications. */
 import { hostname } from "node:os";
-import { digestOf } from "../../../base/files/digest.js";
-import { printable } from "../../../render/printable.js";
-import type { Notification } from "../memory.js";
-import type { Alert, ClusterState } from "../state.js";
-import { commandOf, conditions, namedCauses } from "./conditions.js";
+import { digestOf } from "../../../base/files/digest.ts";
+import { printable } from "../../../render/printable.ts";
+import type { Notification } from "../memory.ts";
+import type { Alert, ClusterState } from "../state.ts";
+import { commandOf, conditions, namedCauses } from "./conditions.ts";
 
 /**
  * An alert starts or ends only when its condition has said so for `afterMs` without a break.

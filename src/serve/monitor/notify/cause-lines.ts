@@ -1,6 +1,6 @@
 /** The cause of an alert for receivers that show text. Pure. */
-import { printable } from "../../../render/printable.js";
-import type { Notification } from "../memory.js";
+import { printable } from "../../../render/printable.ts";
+import type { Notification } from "../memory.ts";
 
 /** Receivers limit the size of a message. */
 const longestLine = 300;

@@ -1,8 +1,8 @@
 /** Which finding explains which alert. Pure. */
-import type { Finding } from "../../../engine/diagnosis/finding.js";
-import { isOutage } from "../../../engine/diagnosis/rank.js";
-import { spaceJudges } from "../../../engine/diagnosis/judges/space/judges.js";
-import type { Alert, AlertCause, ClusterState } from "../state.js";
+import type { Finding } from "../../../engine/diagnosis/finding.ts";
+import { isOutage } from "../../../engine/diagnosis/rank.ts";
+import { spaceJudges } from "../../../engine/diagnosis/judges/space/judges.ts";
+import type { Alert, AlertCause, ClusterState } from "../state.ts";
 
 type Explains = (finding: Finding, subject: string) => boolean;
 

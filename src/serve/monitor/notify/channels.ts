@@ -1,10 +1,10 @@
 /** The ways to send a notification. */
-import type { Notification } from "../memory.js";
-import type { MonitorOptions } from "../monitor.js";
-import { pacesOf } from "../settings.js";
-import { mailText } from "./mail.js";
-import { feed } from "./feed.js";
-import { webhookChannels } from "./webhooks.js";
+import type { Notification } from "../memory.ts";
+import type { MonitorOptions } from "../monitor.ts";
+import { pacesOf } from "../settings.ts";
+import { mailText } from "./mail.ts";
+import { feed } from "./feed.ts";
+import { webhookChannels } from "./webhooks.ts";
 
 export interface Channel {
   /** Identifies it in the outbox. Like `name`, it lacks the path of a URL, which is often a secret. */

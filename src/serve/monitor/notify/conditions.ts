@@ -1,12 +1,12 @@
 /** What is worth a notification. Pure. */
-import { diskTrouble } from "../../../engine/observe/disk-room.js";
-import { stopText } from "../../../engine/observe/stop-text.js";
-import type { Cause } from "../../../engine/observe/verdict.js";
-import { expiryLimits, type ExpiryLimit } from "../../../jobs/certs/expiry-limits.js";
-import { driftLine } from "../drift.js";
-import { entryLine } from "../heal/incidents.js";
-import { isOutage } from "../outage.js";
-import type { Alert, CertificateState, ClusterState, MemberState, RehearsalState } from "../state.js";
+import { diskTrouble } from "../../../engine/observe/disk-room.ts";
+import { stopText } from "../../../engine/observe/stop-text.ts";
+import type { Cause } from "../../../engine/observe/verdict.ts";
+import { expiryLimits, type ExpiryLimit } from "../../../jobs/certs/expiry-limits.ts";
+import { driftLine } from "../drift.ts";
+import { entryLine } from "../heal/incidents.ts";
+import { isOutage } from "../outage.ts";
+import type { Alert, CertificateState, ClusterState, MemberState, RehearsalState } from "../state.ts";
 
 /** A message: the condition holds. false: it does not. undefined: unknown, so an alert neither starts nor ends. */
 export type Finding = string | false | undefined;

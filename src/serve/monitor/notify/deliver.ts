@@ -1,10 +1,10 @@
 /** Sends what waits in the outbox for one channel. */
-import type { Memory } from "../memory.js";
-import { messageOf } from "../problems.js";
-import type { Watched } from "../watched.js";
-import { notificationOf, without } from "./alerts.js";
-import type { Channel } from "./channels.js";
-import { isRefusal } from "../../../adapters/http/notify.js";
+import type { Memory } from "../memory.ts";
+import { messageOf } from "../problems.ts";
+import type { Watched } from "../watched.ts";
+import { notificationOf, without } from "./alerts.ts";
+import type { Channel } from "./channels.ts";
+import { isRefusal } from "../../../adapters/http/notify.ts";
 
 type Entry = Memory["outbox"][number];
 

@@ -1,7 +1,7 @@
 /** What is said when an alert ends. That of a member also ends when the member leaves, which mends nothing of it. Pure. */
-import type { StoredAction } from "../../../jobs/heal/stored.js";
-import type { Alert, ClusterState } from "../state.js";
-import { conditions } from "./conditions.js";
+import type { StoredAction } from "../../../jobs/heal/stored.ts";
+import type { Alert, ClusterState } from "../state.ts";
+import { conditions } from "./conditions.ts";
 
 /** @param actions of healing, oldest first @returns undefined when the problem itself is over */
 export function departureOf(

@@ -1,6 +1,6 @@
 /** One run of a program that takes a notification, within a timeout. Errors contain no argument. */
 import { spawn } from "node:child_process";
-import type { MonitorOptions } from "../monitor.js";
+import type { MonitorOptions } from "../monitor.ts";
 
 const timeoutMs = 15_000;
 

@@ -1,6 +1,6 @@
 /** The bodies that receivers of webhooks expect. Pure. */
-import type { Notification } from "../memory.js";
-import { causeLines } from "./cause-lines.js";
+import type { Notification } from "../memory.ts";
+import { causeLines } from "./cause-lines.ts";
 
 /** For an incoming webhook. Slack reads `<…>` as a link or a mention even without its markup. */
 export function slackMessage(notification: Notification): object {

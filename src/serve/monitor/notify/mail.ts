@@ -1,5 +1,5 @@
-import type { Notification } from "../memory.js";
-import { causeLines } from "./cause-lines.js";
+import type { Notification } from "../memory.ts";
+import { causeLines } from "./cause-lines.ts";
 
 /** A message for sendmail. The subject has only printable ASCII, so that text of a host cannot add a header. */
 export const mailText = (notification: Notification, to: readonly string[], sender: string | undefined): string =>

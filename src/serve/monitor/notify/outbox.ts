@@ -1,13 +1,13 @@
 /** Notifications are stored before they are sent, and removed afterwards: a crash can repeat one, but loses none. */
-import type { Alert, PastAlert } from "../state.js";
-import { stateOf } from "../state-of.js";
-import type { Watched } from "../watched.js";
-import { nextAlerts, notificationOf, withNews, without } from "./alerts.js";
-import { causeOf, withCause } from "./causes.js";
-import { conditions } from "./conditions.js";
-import { departureOf } from "./endings.js";
+import type { Alert, PastAlert } from "../state.ts";
+import { stateOf } from "../state-of.ts";
+import type { Watched } from "../watched.ts";
+import { nextAlerts, notificationOf, withNews, without } from "./alerts.ts";
+import { causeOf, withCause } from "./causes.ts";
+import { conditions } from "./conditions.ts";
+import { departureOf } from "./endings.ts";
 
-export { deliver } from "./deliver.js";
+export { deliver } from "./deliver.ts";
 
 /** For each cluster and channel. */
 const mostWaiting = 100;

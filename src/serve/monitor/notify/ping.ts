@@ -1,8 +1,8 @@
 /** The dead man's switch: its receiver raises the alarm when this process can no longer do so. */
-import { repeat, type Loop } from "../loop.js";
-import { messageOf } from "../problems.js";
-import type { Shared, Watched } from "../watched.js";
-import { requestUrl } from "../../../adapters/http/notify.js";
+import { repeat, type Loop } from "../loop.ts";
+import { messageOf } from "../problems.ts";
+import type { Shared, Watched } from "../watched.ts";
+import { requestUrl } from "../../../adapters/http/notify.ts";
 
 export function startPing(url: string, { log, paces, channels, env }: Shared, clusters: () => Watched[]): Loop {
   const isStuck = ({ memory, ownsMemory }: Watched): boolean =>

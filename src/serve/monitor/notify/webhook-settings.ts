@@ -1,6 +1,6 @@
 /** The shape of `notify.webhooks`. A value that is `writeOnly` is left out of the messages about its mistakes. */
 import * as z from "zod/mini";
-import { optional, several } from "../../../cluster-file/shape/fields.js";
+import { optional, several } from "../../../cluster-file/shape/fields.ts";
 
 const secret = z.meta({ writeOnly: true });
 

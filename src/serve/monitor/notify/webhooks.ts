@@ -1,12 +1,12 @@
 /** Webhooks as channels, each with its format and headers. */
-import type { Environment } from "../../../adapters/http/proxies.js";
-import { digestOf } from "../../../base/files/digest.js";
-import { milliseconds } from "../../../base/time/monotonic.js";
-import type { Notification } from "../memory.js";
-import type { Channel } from "./channels.js";
-import { alertmanagerAlert, pagerDutyEvent, slackMessage, teamsMessage } from "./formats.js";
-import { requestUrl } from "../../../adapters/http/notify.js";
-import type { Webhook } from "./webhook-settings.js";
+import type { Environment } from "../../../adapters/http/proxies.ts";
+import { digestOf } from "../../../base/files/digest.ts";
+import { milliseconds } from "../../../base/time/monotonic.ts";
+import type { Notification } from "../memory.ts";
+import type { Channel } from "./channels.ts";
+import { alertmanagerAlert, pagerDutyEvent, slackMessage, teamsMessage } from "./formats.ts";
+import { requestUrl } from "../../../adapters/http/notify.ts";
+import type { Webhook } from "./webhook-settings.ts";
 
 /** An alert outlasts this many renewals that do not arrive, as during a restart of `quorate serve`. */
 const renewalsToMiss = 15;

@@ -1,10 +1,10 @@
 /** Cheap signs that another process has taken or proven a backup, so that the vaults need not be read all the time. */
 import { readdirSync, statSync } from "node:fs";
 import { join } from "node:path";
-import type { BackupSpec } from "../../../cluster-file/backup-spec.js";
-import { backupsFolder, highestFirst, isBackupName } from "../../../data/backup/names.js";
-import type { BackupsState } from "../state.js";
-import type { Reading } from "./reading.js";
+import type { BackupSpec } from "../../../cluster-file/backup-spec.ts";
+import { backupsFolder, highestFirst, isBackupName } from "../../../data/backup/names.ts";
+import type { BackupsState } from "../state.ts";
+import type { Reading } from "./reading.ts";
 
 /** Directories, each with its time of change. */
 export type BackupSigns = Readonly<Record<string, number>>;

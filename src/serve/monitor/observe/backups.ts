@@ -1,19 +1,19 @@
 /** The backups in the vaults. */
 import { existsSync } from "node:fs";
-import { backupOf, keepIn, type BackupSpec } from "../../../cluster-file/backup-spec.js";
-import { specBehind, type Connection } from "../../../cluster-file/connection.js";
-import { rowsOf, type BackupRow as CatalogueRow } from "../../../data/backup/rows.js";
-import { scheduleOf } from "../../../data/backup/schedule.js";
-import { isScheduleMet, type BackupState } from "../../../data/backup/state.js";
-import type { Store } from "../../../data/backup/store.js";
-import { inWords } from "../../../engine/diagnosis/advice/advice.js";
-import { adviseOnBackups } from "../../../engine/diagnosis/advice/checks/backups.js";
-import { dueState } from "../../../jobs/backup/schedule.js";
-import { extendTimelines, listBackups } from "../../../jobs/watch/backups.js";
-import { siteOfCluster } from "../../../platforms/of-cluster.js";
-import type { BackupWorld } from "../../../world/world.js";
-import type { AdviceState, BackupRow, BackupsState, VaultState } from "../state.js";
-import { signsOf, vaultSigns, type BackupSigns } from "./backup-signs.js";
+import { backupOf, keepIn, type BackupSpec } from "../../../cluster-file/backup-spec.ts";
+import { specBehind, type Connection } from "../../../cluster-file/connection.ts";
+import { rowsOf, type BackupRow as CatalogueRow } from "../../../data/backup/rows.ts";
+import { scheduleOf } from "../../../data/backup/schedule.ts";
+import { isScheduleMet, type BackupState } from "../../../data/backup/state.ts";
+import type { Store } from "../../../data/backup/store.ts";
+import { inWords } from "../../../engine/diagnosis/advice/advice.ts";
+import { adviseOnBackups } from "../../../engine/diagnosis/advice/checks/backups.ts";
+import { dueState } from "../../../jobs/backup/schedule.ts";
+import { extendTimelines, listBackups } from "../../../jobs/watch/backups.ts";
+import { siteOfCluster } from "../../../platforms/of-cluster.ts";
+import type { BackupWorld } from "../../../world/world.ts";
+import type { AdviceState, BackupRow, BackupsState, VaultState } from "../state.ts";
+import { signsOf, vaultSigns, type BackupSigns } from "./backup-signs.ts";
 
 export interface VaultsState {
   readonly state?: BackupsState;

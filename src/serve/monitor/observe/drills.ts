@@ -1,10 +1,10 @@
 /** The newest drills in the operator's records. */
-import type { DrillReport } from "../../../adapters/records/drill-report.js";
-import { drillName } from "../../../cluster-file/drill.js";
-import { drillCharts } from "../../../render/drill-charts.js";
-import { isUnfinished } from "../../../jobs/drill/report.js";
-import type { World } from "../../../world/world.js";
-import type { DrillMeasures, DrillState } from "../state.js";
+import type { DrillReport } from "../../../adapters/records/drill-report.ts";
+import { drillName } from "../../../cluster-file/drill.ts";
+import { drillCharts } from "../../../render/drill-charts.ts";
+import { isUnfinished } from "../../../jobs/drill/report.ts";
+import type { World } from "../../../world/world.ts";
+import type { DrillMeasures, DrillState } from "../state.ts";
 
 /** Enough for one `drill --all`. Each viewer gets them with every update. */
 const withCharts = 10;

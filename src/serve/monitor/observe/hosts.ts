@@ -1,20 +1,20 @@
 /** The rare observation, as the state that the page and the alerts get. */
-import type { HostObservation } from "../../../adapters/host/host.js";
-import { outdatedFile } from "../../../cluster-file/replacements.js";
-import type { MemberSpec, Spec } from "../../../cluster-file/spec.js";
-import { disksOn } from "../../../engine/observe/disk-room.js";
-import { clientHostsIn } from "../../../engine/plan/clients/client-hosts.js";
-import { clientProblemsNow, type ClientProblem } from "../../../engine/plan/clients/client-problems.js";
-import { isTransient, type Plan } from "../../../engine/plan/plan.js";
-import { hasRemains } from "../../../engine/plan/rules/remove-members.js";
-import type { CertificateRow } from "../../../jobs/certs/certificate-rows.js";
-import { hostsWithEndedStops } from "../../../jobs/heal/end-stops.js";
-import { observeAll } from "../../../jobs/watch/hosts.js";
-import type { World } from "../../../world/world.js";
-import { currentMarker } from "../heal/markers.js";
-import { fileProblemsOf, messageOf } from "../problems.js";
-import { planView } from "../runs/plan-view.js";
-import type { CertificateState, ClientState, ClusterState, HostState, PlanView } from "../state.js";
+import type { HostObservation } from "../../../adapters/host/host.ts";
+import { outdatedFile } from "../../../cluster-file/replacements.ts";
+import type { MemberSpec, Spec } from "../../../cluster-file/spec.ts";
+import { disksOn } from "../../../engine/observe/disk-room.ts";
+import { clientHostsIn } from "../../../engine/plan/clients/client-hosts.ts";
+import { clientProblemsNow, type ClientProblem } from "../../../engine/plan/clients/client-problems.ts";
+import { isTransient, type Plan } from "../../../engine/plan/plan.ts";
+import { hasRemains } from "../../../engine/plan/rules/remove-members.ts";
+import type { CertificateRow } from "../../../jobs/certs/certificate-rows.ts";
+import { hostsWithEndedStops } from "../../../jobs/heal/end-stops.ts";
+import { observeAll } from "../../../jobs/watch/hosts.ts";
+import type { World } from "../../../world/world.ts";
+import { currentMarker } from "../heal/markers.ts";
+import { fileProblemsOf, messageOf } from "../problems.ts";
+import { planView } from "../runs/plan-view.ts";
+import type { CertificateState, ClientState, ClusterState, HostState, PlanView } from "../state.ts";
 
 export interface HostsState extends Pick<ClusterState, "certificates" | "advice" | "clients" | "clientHosts"> {
   readonly hosts: Readonly<Record<string, HostState | undefined>>;

@@ -1,5 +1,5 @@
-import { messageOf } from "../problems.js";
-import type { Freshness } from "../state.js";
+import { messageOf } from "../problems.ts";
+import type { Freshness } from "../state.ts";
 
 /** Time for the observation itself, when members or hosts use up their timeouts. */
 const slackMs = 30_000;

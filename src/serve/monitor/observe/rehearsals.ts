@@ -1,10 +1,10 @@
 /** The last rehearsals in the operator's records, whoever has run them. */
-import type { Rehearsal, RehearsalProblem } from "../../../adapters/records/rehearsal.js";
-import { adviseOnRehearsals, canRehearse } from "../../../engine/diagnosis/advice/rehearsals.js";
-import type { OpenCluster } from "../../../jobs/watch/open-cluster.js";
-import { rehearsalsOf } from "../../../jobs/watch/records.js";
-import { withoutLogins } from "../problems.js";
-import type { AdviceState, ProblemView, RehearsalsState, RehearsalState } from "../state.js";
+import type { Rehearsal, RehearsalProblem } from "../../../adapters/records/rehearsal.ts";
+import { adviseOnRehearsals, canRehearse } from "../../../engine/diagnosis/advice/rehearsals.ts";
+import type { OpenCluster } from "../../../jobs/watch/open-cluster.ts";
+import { rehearsalsOf } from "../../../jobs/watch/records.ts";
+import { withoutLogins } from "../problems.ts";
+import type { AdviceState, ProblemView, RehearsalsState, RehearsalState } from "../state.ts";
 
 export interface ObservedRehearsals {
   readonly state: RehearsalsState;

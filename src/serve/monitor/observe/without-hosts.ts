@@ -1,11 +1,11 @@
 /** The rare observations of a cluster that has only endpoints. */
 import type { X509Certificate } from "node:crypto";
-import { compareHashes } from "../../../engine/observe/hashes.js";
-import type { SeenMembers } from "../../../engine/observe/identify-members.js";
-import { observeEndpoints } from "../../../jobs/watch/hosts.js";
-import type { ConnectionWorld } from "../../../world/world.js";
-import type { CertificateState, HashState } from "../state.js";
-import type { HostsState } from "./hosts.js";
+import { compareHashes } from "../../../engine/observe/hashes.ts";
+import type { SeenMembers } from "../../../engine/observe/identify-members.ts";
+import { observeEndpoints } from "../../../jobs/watch/hosts.ts";
+import type { ConnectionWorld } from "../../../world/world.ts";
+import type { CertificateState, HashState } from "../state.ts";
+import type { HostsState } from "./hosts.ts";
 
 /** Advice and certificates. There is no plan, and nothing is known of hosts. */
 export async function observeWithoutHosts(seen: SeenMembers, world: ConnectionWorld): Promise<HostsState> {

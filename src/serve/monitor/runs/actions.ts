@@ -1,16 +1,16 @@
 /** What an operator starts from the page. */
-import { withAccess } from "../../../world/access.js";
+import { withAccess } from "../../../world/access.ts";
 import { setTimeout as pause } from "node:timers/promises";
-import { QuorateError } from "../../../base/errors/errors.js";
-import { messageOf } from "../problems.js";
-import type { Action, Prepared, RunKind } from "../state.js";
-import type { Acceptance } from "../views.js";
-import type { Watched } from "../watched.js";
-import { backup } from "./backup-tasks.js";
-import { fixCommand, fixTask } from "./fix-task.js";
-import { apply, defragment, drill } from "./goal-tasks.js";
-import { rehearsalCommand, rehearsalTask } from "./rehearsal-task.js";
-import { inOwnWorld, runTask, type PlannedTask, type Task } from "./task.js";
+import { QuorateError } from "../../../base/errors/errors.ts";
+import { messageOf } from "../problems.ts";
+import type { Action, Prepared, RunKind } from "../state.ts";
+import type { Acceptance } from "../views.ts";
+import type { Watched } from "../watched.ts";
+import { backup } from "./backup-tasks.ts";
+import { fixCommand, fixTask } from "./fix-task.ts";
+import { apply, defragment, drill } from "./goal-tasks.ts";
+import { rehearsalCommand, rehearsalTask } from "./rehearsal-task.ts";
+import { inOwnWorld, runTask, type PlannedTask, type Task } from "./task.ts";
 
 interface Kind {
   readonly command: string;

@@ -1,16 +1,16 @@
 /** What a repair gives up, as its own survey has found it. The Fix dialog shows this, and consent is bound to it. Pure. */
-import type { Invocation } from "../../../base/errors/advised-command.js";
-import { losesWrites } from "../../../engine/copies/judge-copies.js";
-import type { SetAside } from "../../../engine/copies/set-aside.js";
-import type { Repair } from "../../../engine/diagnosis/repair.js";
-import { mayLoseWrites, type Choice, type Diagnosed } from "../../../engine/recovery/diagnosis.js";
-import { lossOfRecovery, lossOfRestore, mayBeInSetAside } from "../../../engine/recovery/loss-phrase.js";
-import type { JobEvent } from "../../../jobs/events.js";
-import { diagnosisLines } from "../../../render/diagnosis-text.js";
-import { keysAccessOf, restoreLines } from "../../../render/restore-text.js";
-import { setAsideLines } from "../../../render/set-aside-text.js";
-import { plain } from "../../../render/style.js";
-import type { Prepared } from "../state.js";
+import type { Invocation } from "../../../base/errors/advised-command.ts";
+import { losesWrites } from "../../../engine/copies/judge-copies.ts";
+import type { SetAside } from "../../../engine/copies/set-aside.ts";
+import type { Repair } from "../../../engine/diagnosis/repair.ts";
+import { mayLoseWrites, type Choice, type Diagnosed } from "../../../engine/recovery/diagnosis.ts";
+import { lossOfRecovery, lossOfRestore, mayBeInSetAside } from "../../../engine/recovery/loss-phrase.ts";
+import type { JobEvent } from "../../../jobs/events.ts";
+import { diagnosisLines } from "../../../render/diagnosis-text.ts";
+import { keysAccessOf, restoreLines } from "../../../render/restore-text.ts";
+import { setAsideLines } from "../../../render/set-aside-text.ts";
+import { plain } from "../../../render/style.ts";
+import type { Prepared } from "../state.ts";
 
 export interface Stakes extends Pick<Prepared, "report" | "loses" | "disablesAuth"> {
   /** The values that say which writes are given up. They do not change with the time alone. */

@@ -1,23 +1,23 @@
 /** The tasks that change a cluster: the library's `up`, `defrag`, `renewCertificates` and `drill`. */
-import { QuorateError } from "../../../base/errors/errors.js";
-import { digestOf } from "../../../engine/plan/digest.js";
-import type { Plan } from "../../../engine/plan/plan.js";
-import { renewCertificates } from "../../../jobs/certs/renew.js";
-import type { ChangeOptions } from "../../../jobs/run/options.js";
-import type { Decide } from "../../../jobs/run/prepared.js";
-import type { ChangeResult } from "../../../jobs/run/result.js";
-import { up } from "../../../jobs/up/up.js";
-import type { Question } from "../../../jobs/run/consent.js";
-import type { Context } from "../../../jobs/connect/context.js";
-import { defrag } from "../../../jobs/defrag/defrag.js";
-import { drill as runDrill, type DrillResult } from "../../../jobs/drill/drill.js";
-import type { Survey } from "../../../jobs/run/survey/survey.js";
-import { contextIn } from "../../../jobs/watch/open-cluster.js";
-import { planView } from "./plan-view.js";
-import { endOf, type PlannedTask, type Task } from "./task.js";
-import type { ClientChoices } from "../../../engine/plan/clients/scene.js";
-import type { Watched } from "../watched.js";
-import { repairContext } from "./repair-context.js";
+import { QuorateError } from "../../../base/errors/errors.ts";
+import { digestOf } from "../../../engine/plan/digest.ts";
+import type { Plan } from "../../../engine/plan/plan.ts";
+import { renewCertificates } from "../../../jobs/certs/renew.ts";
+import type { ChangeOptions } from "../../../jobs/run/options.ts";
+import type { Decide } from "../../../jobs/run/prepared.ts";
+import type { ChangeResult } from "../../../jobs/run/result.ts";
+import { up } from "../../../jobs/up/up.ts";
+import type { Question } from "../../../jobs/run/consent.ts";
+import type { Context } from "../../../jobs/connect/context.ts";
+import { defrag } from "../../../jobs/defrag/defrag.ts";
+import { drill as runDrill, type DrillResult } from "../../../jobs/drill/drill.ts";
+import type { Survey } from "../../../jobs/run/survey/survey.ts";
+import { contextIn } from "../../../jobs/watch/open-cluster.ts";
+import { planView } from "./plan-view.ts";
+import { endOf, type PlannedTask, type Task } from "./task.ts";
+import type { ClientChoices } from "../../../engine/plan/clients/scene.ts";
+import type { Watched } from "../watched.ts";
+import { repairContext } from "./repair-context.ts";
 
 const shown = (plan: Plan, { observation }: Survey): PlannedTask => ({
   plan: planView(plan, observation.hosts),

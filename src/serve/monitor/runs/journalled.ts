@@ -1,13 +1,13 @@
 /** A journal for work that has no steps on hosts, and so needs neither the executor nor the lock. */
-import { runName } from "../../../engine/apply/apply.js";
-import type { Emit, Failure } from "../../../engine/apply/events.js";
-import { Journal } from "../../../engine/apply/journal.js";
-import { holderOf } from "../../../engine/apply/lock.js";
-import { failureOf } from "../../../engine/apply/step-events.js";
-import { QuorateError, QuorateErrors } from "../../../base/errors/errors.js";
-import { stateOwnerOf } from "../../../engine/plan/desired.js";
-import type { OpenCluster } from "../../../jobs/watch/open-cluster.js";
-import { endOf, type Ended, type RunContext } from "./task.js";
+import { runName } from "../../../engine/apply/apply.ts";
+import type { Emit, Failure } from "../../../engine/apply/events.ts";
+import { Journal } from "../../../engine/apply/journal.ts";
+import { holderOf } from "../../../engine/apply/lock.ts";
+import { failureOf } from "../../../engine/apply/step-events.ts";
+import { QuorateError, QuorateErrors } from "../../../base/errors/errors.ts";
+import { stateOwnerOf } from "../../../engine/plan/desired.ts";
+import type { OpenCluster } from "../../../jobs/watch/open-cluster.ts";
+import { endOf, type Ended, type RunContext } from "./task.ts";
 
 /**
  * @param work writes lines into the journal with `note`; returns what went wrong if it succeeded only in part

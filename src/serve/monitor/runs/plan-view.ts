@@ -1,15 +1,15 @@
 /** A plan as the page shows it, with the words of `quorate plan`. */
-import { catalogue } from "../../../base/errors/catalogue.js";
-import { textOn } from "../../../engine/observe/observation.js";
-import { formatQuorum, observedQuorum } from "../../../engine/observe/quorum.js";
-import { isEmpty, refused, type Plan, type Problem, type SettingChanges } from "../../../engine/plan/plan.js";
-import { kindOf, type Step } from "../../../engine/steps/kinds.js";
-import type { Hosts } from "../../../jobs/run/survey/observe-hosts.js";
-import { unifiedDiff } from "../../../render/diff.js";
-import { editsOf, nothingToDo, signOf, summary } from "../../../render/plan-text.js";
-import { labelOf, valuesText } from "../../../render/setting-lines.js";
-import { withoutLogins } from "../problems.js";
-import type { PlanView, ProblemView, SettingsView, StepView } from "../state.js";
+import { catalogue } from "../../../base/errors/catalogue.ts";
+import { textOn } from "../../../engine/observe/observation.ts";
+import { formatQuorum, observedQuorum } from "../../../engine/observe/quorum.ts";
+import { isEmpty, refused, type Plan, type Problem, type SettingChanges } from "../../../engine/plan/plan.ts";
+import { kindOf, type Step } from "../../../engine/steps/kinds.ts";
+import type { Hosts } from "../../../jobs/run/survey/observe-hosts.ts";
+import { unifiedDiff } from "../../../render/diff.ts";
+import { editsOf, nothingToDo, signOf, summary } from "../../../render/plan-text.ts";
+import { labelOf, valuesText } from "../../../render/setting-lines.ts";
+import { withoutLogins } from "../problems.ts";
+import type { PlanView, ProblemView, SettingsView, StepView } from "../state.ts";
 
 /** @param hosts have the present texts of files; without them, there are no diffs */
 export const planView = (plan: Plan, hosts?: Hosts): PlanView => ({

@@ -1,25 +1,25 @@
 /** `quorate restore --rehearse`, for the page and for its schedule. */
-import type { Rehearsal } from "../../../adapters/records/rehearsal.js";
-import { QuorateError } from "../../../base/errors/errors.js";
-import { sha256Of } from "../../../base/files/digest.js";
-import type { Spec } from "../../../cluster-file/spec.js";
-import { readChain } from "../../../data/archive/chain.js";
-import { isUsable } from "../../../data/backup/backup.js";
-import { readCatalogue } from "../../../data/backup/catalogue.js";
-import { asFailure } from "../../../data/backup/failure.js";
-import { lockedBy } from "../../../engine/apply/lock.js";
-import type { Context } from "../../../jobs/connect/context.js";
-import { rehearse } from "../../../jobs/rehearse/rehearse.js";
-import type { BackupChoice } from "../../../jobs/connect/snapshot/source-choice.js";
-import { outcomeText } from "../../../render/last-rehearsals-text.js";
-import { titleOf } from "../../../render/rehearsal-text.js";
-import { lockHolders } from "../../../jobs/unlock/unlock.js";
-import type { OpenCluster } from "../../../jobs/watch/open-cluster.js";
-import type { StepView } from "../state.js";
-import type { Watched } from "../watched.js";
-import { journalled } from "./journalled.js";
-import { repairContext } from "./repair-context.js";
-import type { Ended, PlannedTask, RunContext, Task } from "./task.js";
+import type { Rehearsal } from "../../../adapters/records/rehearsal.ts";
+import { QuorateError } from "../../../base/errors/errors.ts";
+import { sha256Of } from "../../../base/files/digest.ts";
+import type { Spec } from "../../../cluster-file/spec.ts";
+import { readChain } from "../../../data/archive/chain.ts";
+import { isUsable } from "../../../data/backup/backup.ts";
+import { readCatalogue } from "../../../data/backup/catalogue.ts";
+import { asFailure } from "../../../data/backup/failure.ts";
+import { lockedBy } from "../../../engine/apply/lock.ts";
+import type { Context } from "../../../jobs/connect/context.ts";
+import { rehearse } from "../../../jobs/rehearse/rehearse.ts";
+import type { BackupChoice } from "../../../jobs/connect/snapshot/source-choice.ts";
+import { outcomeText } from "../../../render/last-rehearsals-text.ts";
+import { titleOf } from "../../../render/rehearsal-text.ts";
+import { lockHolders } from "../../../jobs/unlock/unlock.ts";
+import type { OpenCluster } from "../../../jobs/watch/open-cluster.ts";
+import type { StepView } from "../state.ts";
+import type { Watched } from "../watched.ts";
+import { journalled } from "./journalled.ts";
+import { repairContext } from "./repair-context.ts";
+import type { Ended, PlannedTask, RunContext, Task } from "./task.ts";
 
 export const rehearsalCommand = "quorate restore --rehearse";
 

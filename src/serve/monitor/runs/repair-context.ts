@@ -1,12 +1,12 @@
 /** The context for a repair. Each piece of work has its own world, so a job may ask for other members. */
 import { dirname } from "node:path";
-import { specBehind, type Connection } from "../../../cluster-file/connection.js";
-import type { Spec } from "../../../cluster-file/spec.js";
-import type { Context } from "../../../jobs/connect/context.js";
-import { repairSpecOf } from "../../../jobs/connect/machines/repair-spec.js";
-import { withMembersFound } from "../../../jobs/connect/workload/of-file.js";
-import type { Watched } from "../watched.js";
-import { inOwnWorld } from "./task.js";
+import { specBehind, type Connection } from "../../../cluster-file/connection.ts";
+import type { Spec } from "../../../cluster-file/spec.ts";
+import type { Context } from "../../../jobs/connect/context.ts";
+import { repairSpecOf } from "../../../jobs/connect/machines/repair-spec.ts";
+import { withMembersFound } from "../../../jobs/connect/workload/of-file.ts";
+import type { Watched } from "../watched.ts";
+import { inOwnWorld } from "./task.ts";
 
 /** @param run command: for the lock and the journal. text: that of the cluster file */
 export function repairContext(

@@ -1,12 +1,12 @@
 /** The runs of a cluster, whoever started them: from the operator's records, and from the hosts. */
-import { textNow } from "../../../base/files/if-there.js";
-import { processRuns } from "../../../base/files/process-runs.js";
-import type { RunEvent } from "../../../engine/apply/events.js";
-import { runsIndex } from "../../../engine/observe/question.js";
-import type { OpenCluster } from "../../../jobs/watch/open-cluster.js";
-import { journals, runsWithLock } from "../../../jobs/watch/records.js";
-import type { RunRow, RunView } from "../state.js";
-import { ifReadable, runRow, runView } from "./run-view.js";
+import { textNow } from "../../../base/files/if-there.ts";
+import { processRuns } from "../../../base/files/process-runs.ts";
+import type { RunEvent } from "../../../engine/apply/events.ts";
+import { runsIndex } from "../../../engine/observe/question.ts";
+import type { OpenCluster } from "../../../jobs/watch/open-cluster.ts";
+import { journals, runsWithLock } from "../../../jobs/watch/records.ts";
+import type { RunRow, RunView } from "../state.ts";
+import { ifReadable, runRow, runView } from "./run-view.ts";
 
 const newest = 20;
 const perPage = 50;

@@ -1,11 +1,11 @@
 /** The events of a journal as the page shows them. */
-import { stepId, type RunEvent } from "../../../engine/apply/events.js";
-import { kindOf } from "../../../engine/steps/kinds.js";
-import { eventLines } from "../../../render/event-line.js";
-import { eventText, summarizeRun } from "../../../render/log-text.js";
-import { withoutLogins } from "../problems.js";
-import type { RunRow, RunView } from "../state.js";
-import { planView } from "./plan-view.js";
+import { stepId, type RunEvent } from "../../../engine/apply/events.ts";
+import { kindOf } from "../../../engine/steps/kinds.ts";
+import { eventLines } from "../../../render/event-line.ts";
+import { eventText, summarizeRun } from "../../../render/log-text.ts";
+import { withoutLogins } from "../problems.ts";
+import type { RunRow, RunView } from "../state.ts";
+import { planView } from "./plan-view.ts";
 
 /** @param running decides the outcome of a journal without an end */
 export function runRow(run: string, events: readonly RunEvent[], running: boolean): RunRow {

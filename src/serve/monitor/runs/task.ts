@@ -1,13 +1,13 @@
 /** What the page and the schedules can start. */
-import type { Report } from "../../../engine/apply/apply.js";
-import type { Listener } from "../../../engine/apply/events.js";
-import type { Connection } from "../../../cluster-file/connection.js";
-import { invariant, QuorateError } from "../../../base/errors/errors.js";
-import { adviceOf } from "../../../base/errors/advised.js";
-import { withAccess } from "../../../world/access.js";
-import { openCluster, type OpenCluster } from "../../../jobs/watch/open-cluster.js";
-import type { JobResult, Prepared } from "../state.js";
-import type { Watched } from "../watched.js";
+import type { Report } from "../../../engine/apply/apply.ts";
+import type { Listener } from "../../../engine/apply/events.ts";
+import type { Connection } from "../../../cluster-file/connection.ts";
+import { invariant, QuorateError } from "../../../base/errors/errors.ts";
+import { adviceOf } from "../../../base/errors/advised.ts";
+import { withAccess } from "../../../world/access.ts";
+import { openCluster, type OpenCluster } from "../../../jobs/watch/open-cluster.ts";
+import type { JobResult, Prepared } from "../state.ts";
+import type { Watched } from "../watched.ts";
 
 export interface Task {
   /** Changes nothing. @param file the text of the cluster file */

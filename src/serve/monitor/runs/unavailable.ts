@@ -1,7 +1,7 @@
 /** The actions that the last observations rule out. The others are still decided by their plans. Pure. */
-import type { NoRepair, RepairAction } from "../../../engine/diagnosis/repair.js";
-import { isOutage } from "../outage.js";
-import type { ClusterState, Hindrance, RunKind, Unavailable } from "../state.js";
+import type { NoRepair, RepairAction } from "../../../engine/diagnosis/repair.ts";
+import { isOutage } from "../outage.ts";
+import type { ClusterState, Hindrance, RunKind, Unavailable } from "../state.ts";
 
 export interface Circumstances {
   readonly state: ClusterState;

@@ -1,14 +1,14 @@
 /** Keeps the archive's writer running while the cluster file asks for it and no other `quorate serve` is active. */
-import { QuorateError } from "../../../base/errors/errors.js";
-import type { Connection } from "../../../cluster-file/connection.js";
-import type { ArchiveEvent } from "../../../data/archive/events.js";
-import { scheduleOf } from "../../../data/backup/schedule.js";
-import { archive } from "../../../jobs/archive/archive.js";
-import { contextIn, openCluster } from "../../../jobs/watch/open-cluster.js";
-import { messageOf } from "../problems.js";
-import { journalled } from "../runs/journalled.js";
-import type { ArchiveState } from "../state.js";
-import type { Watched } from "../watched.js";
+import { QuorateError } from "../../../base/errors/errors.ts";
+import type { Connection } from "../../../cluster-file/connection.ts";
+import type { ArchiveEvent } from "../../../data/archive/events.ts";
+import { scheduleOf } from "../../../data/backup/schedule.ts";
+import { archive } from "../../../jobs/archive/archive.ts";
+import { contextIn, openCluster } from "../../../jobs/watch/open-cluster.ts";
+import { messageOf } from "../problems.ts";
+import { journalled } from "../runs/journalled.ts";
+import type { ArchiveState } from "../state.ts";
+import type { Watched } from "../watched.ts";
 
 export class Archiver {
   #writer:

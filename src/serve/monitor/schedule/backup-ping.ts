@@ -2,11 +2,11 @@
  * Sends `backup.ping` after each reading of the backup locations that shows a current, good backup. A backup by a timer
  * or by hand takes the place of a scheduled one, so the end of a job alone would not do.
  */
-import { sendPing } from "../../../jobs/backup/ping.js";
-import type { VaultsState } from "../observe/backups.js";
-import type { Job } from "../state.js";
-import type { Watched } from "../watched.js";
-import { schedulesOf } from "./due.js";
+import { sendPing } from "../../../jobs/backup/ping.ts";
+import type { VaultsState } from "../observe/backups.ts";
+import type { Job } from "../state.ts";
+import type { Watched } from "../watched.ts";
+import { schedulesOf } from "./due.ts";
 
 const backupJobs: readonly Job[] = ["backup", "proof", "copy"];
 

@@ -1,10 +1,10 @@
 /** When jobs are due. This follows from when they were last done, so a job that was missed is caught up, once. */
-import { scheduleOf } from "../../../data/backup/schedule.js";
-import type { Memory } from "../memory.js";
-import type { ScheduleState } from "../state.js";
-import type { Watched } from "../watched.js";
-import { jobs } from "./jobs.js";
-import { nextOpen } from "./window.js";
+import { scheduleOf } from "../../../data/backup/schedule.ts";
+import type { Memory } from "../memory.ts";
+import type { ScheduleState } from "../state.ts";
+import type { Watched } from "../watched.ts";
+import { jobs } from "./jobs.ts";
+import { nextOpen } from "./window.ts";
 
 const firstRetryMs = 60_000;
 const longestRetryMs = 3_600_000;

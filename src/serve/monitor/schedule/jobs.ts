@@ -1,16 +1,16 @@
 /** The jobs that a cluster file can schedule, in the order in which they run when several are due. */
-import type { BackupSpec } from "../../../cluster-file/backup-spec.js";
-import { specBehind, type Connection } from "../../../cluster-file/connection.js";
-import { renews } from "../../../cluster-file/maintenance.js";
-import { scheduleOf } from "../../../data/backup/schedule.js";
-import { issuerOf, platformKeeps } from "../../../platforms/of-cluster.js";
-import { dueBackup, dueCopies, dueProof } from "../runs/backup-tasks.js";
-import { renewal, scheduledDrill } from "../runs/goal-tasks.js";
-import { rehearsalCommand, rehearsalTask } from "../runs/rehearsal-task.js";
-import { ownPerson } from "../../../adapters/pki/person.js";
-import type { Task } from "../runs/task.js";
-import type { Job } from "../state.js";
-import type { Watched } from "../watched.js";
+import type { BackupSpec } from "../../../cluster-file/backup-spec.ts";
+import { specBehind, type Connection } from "../../../cluster-file/connection.ts";
+import { renews } from "../../../cluster-file/maintenance.ts";
+import { scheduleOf } from "../../../data/backup/schedule.ts";
+import { issuerOf, platformKeeps } from "../../../platforms/of-cluster.ts";
+import { dueBackup, dueCopies, dueProof } from "../runs/backup-tasks.ts";
+import { renewal, scheduledDrill } from "../runs/goal-tasks.ts";
+import { rehearsalCommand, rehearsalTask } from "../runs/rehearsal-task.ts";
+import { ownPerson } from "../../../adapters/pki/person.ts";
+import type { Task } from "../runs/task.ts";
+import type { Job } from "../state.ts";
+import type { Watched } from "../watched.ts";
 
 export interface JobKind {
   readonly job: Job;

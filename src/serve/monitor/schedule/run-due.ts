@@ -1,10 +1,10 @@
-import { QuorateError } from "../../../base/errors/errors.js";
-import { messageOf } from "../problems.js";
-import { runTask, type Ended } from "../runs/task.js";
-import { backupsTurn, dutyTurn } from "../turns.js";
-import type { Watched } from "../watched.js";
-import { schedulesOf } from "./due.js";
-import { jobs, type JobKind } from "./jobs.js";
+import { QuorateError } from "../../../base/errors/errors.ts";
+import { messageOf } from "../problems.ts";
+import { runTask, type Ended } from "../runs/task.ts";
+import { backupsTurn, dutyTurn } from "../turns.ts";
+import type { Watched } from "../watched.ts";
+import { schedulesOf } from "./due.ts";
+import { jobs, type JobKind } from "./jobs.ts";
 
 /** Runs the jobs that are due. Only the end of a job is stored, so one that is cut short by a crash is still due. */
 export async function runDue(watched: Watched): Promise<void> {

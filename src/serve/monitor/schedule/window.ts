@@ -1,7 +1,7 @@
 /** When the maintenance window is open. */
-import type { MaintenanceSpec } from "../../../cluster-file/maintenance.js";
-import { offsetAt } from "../../../cluster-file/time-zone.js";
-import { parseWindow } from "../../../cluster-file/window.js";
+import type { MaintenanceSpec } from "../../../cluster-file/maintenance.ts";
+import { offsetAt } from "../../../cluster-file/time-zone.ts";
+import { parseWindow } from "../../../cluster-file/window.ts";
 
 const minuteMs = 60_000;
 const dayMs = 24 * 60 * minuteMs;

@@ -1,9 +1,9 @@
 /** The scales of a chart. Values always start at zero. */
 import type uPlot from "uplot";
-import type { ChartData, TimeAxis } from "../../web/protocol.js";
-import { resolve } from "./colours.js";
-import { dayMs, minuteMs, timeSteps } from "./ticks.js";
-import { units } from "./units.js";
+import type { ChartData, TimeAxis } from "../../web/protocol.ts";
+import { resolve } from "./colours.ts";
+import { dayMs, minuteMs, timeSteps } from "./ticks.ts";
+import { units } from "./units.ts";
 
 /** A step is then at most half of the span, so that the axis has two times at least. */
 const timeSpace: uPlot.Axis.Space = (_plot, _axis, _from, _to, width) => Math.min(64, width / 4);

@@ -1,5 +1,5 @@
 /** The colours of page.css, for a canvas. */
-import type { ChartSeries } from "../../web/protocol.js";
+import type { ChartSeries } from "../../web/protocol.ts";
 
 const seriesColours = 5;
 

@@ -1,10 +1,10 @@
 /** Draws a chart with uPlot, for the page and for the report of `doctor`. */
 import uPlot from "uplot";
-import type { ChartData } from "../../web/protocol.js";
-import { axesOf, placesOf, scalesOf } from "./axes.js";
-import { variableOf } from "./colours.js";
-import { drawMarks, marksHeight } from "./marks.js";
-import { seriesOf } from "./series.js";
+import type { ChartData } from "../../web/protocol.ts";
+import { axesOf, placesOf, scalesOf } from "./axes.ts";
+import { variableOf } from "./colours.ts";
+import { drawMarks, marksHeight } from "./marks.ts";
+import { seriesOf } from "./series.ts";
 
 export interface DrawnChart {
   /** For other values of the same series, and after a change of the theme. */

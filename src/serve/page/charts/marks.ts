@@ -1,7 +1,7 @@
 /** Alerts, elections and runs on a time axis: a line where each began, and a band above the chart while it lasted. */
 import type uPlot from "uplot";
-import type { ChartData, ChartMark } from "../../web/protocol.js";
-import { resolve } from "./colours.js";
+import type { ChartData, ChartMark } from "../../web/protocol.ts";
+import { resolve } from "./colours.ts";
 
 interface Look {
   readonly colour: string;

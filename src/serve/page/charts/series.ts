@@ -1,10 +1,10 @@
 /** The lines and bars of a chart, and their rows in the legend. */
 import uPlot from "uplot";
-import type { ChartData, ChartSeries } from "../../web/protocol.js";
-import { timeText } from "./axes.js";
-import { resolve, variableOf } from "./colours.js";
-import { marksAt } from "./marks.js";
-import { units } from "./units.js";
+import type { ChartData, ChartSeries } from "../../web/protocol.ts";
+import { timeText } from "./axes.ts";
+import { resolve, variableOf } from "./colours.ts";
+import { marksAt } from "./marks.ts";
+import { units } from "./units.ts";
 
 /** Lines differ by more than their colour, and those that coincide stay visible. */
 const dashes = [[], [7, 4], [2, 3], [10, 3, 2, 3], [4, 7]];

@@ -1,6 +1,6 @@
 /** The text of a chart's values, and the steps of its scale. */
-import { size } from "../../../render/size.js";
-import type { ChartUnit } from "../../web/protocol.js";
+import { size } from "../../../render/size.ts";
+import type { ChartUnit } from "../../web/protocol.ts";
 
 interface Unit {
   text(value: number): string;

@@ -1,10 +1,10 @@
 /** The alerts that fire, and those that have ended. */
-import type { Alert, ClusterState, PastAlert } from "../../web/protocol.js";
-import { date, duration } from "../format.js";
-import { t, type Word } from "../words.js";
-import { CauseText } from "./cause.js";
-import { Card, Message, Table, when } from "./layout.js";
-import { Notice, signs, Status, toneOf } from "./status.js";
+import type { Alert, ClusterState, PastAlert } from "../../web/protocol.ts";
+import { date, duration } from "../format.ts";
+import { t, type Word } from "../words.ts";
+import { CauseText } from "./cause.tsx";
+import { Card, Message, Table, when } from "./layout.tsx";
+import { Notice, signs, Status, toneOf } from "./status.tsx";
 
 const shownAtFirst = 5;
 

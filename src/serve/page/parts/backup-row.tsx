@@ -1,7 +1,7 @@
 /** Why a backup is kept, and how to restore it. */
 import type { JSX } from "preact";
-import type { BackupsState, ClusterState } from "../../web/protocol.js";
-import { isWord, t } from "../words.js";
+import type { BackupsState, ClusterState } from "../../web/protocol.ts";
+import { isWord, t } from "../words.ts";
 
 export function whyKept({ keptFor }: BackupsState["list"][number]): string {
   if (keptFor === undefined) return t("retention does not apply");

@@ -1,7 +1,7 @@
 /** A cause with its evidence. The sentences are the judges', so only their labels are translated. */
-import type { AlertCause, Finding } from "../../web/protocol.js";
-import { t } from "../words.js";
-import { Facts, Message } from "./layout.js";
+import type { AlertCause, Finding } from "../../web/protocol.ts";
+import { t } from "../words.ts";
+import { Facts, Message } from "./layout.tsx";
 
 export const CauseText = ({ what, certainty }: Pick<AlertCause, "what"> & Partial<Pick<AlertCause, "certainty">>) => (
   <>

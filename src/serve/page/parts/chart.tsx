@@ -1,7 +1,7 @@
 import { useEffect, useRef } from "preact/hooks";
-import type { ChartData } from "../../web/protocol.js";
-import { drawChart, type DrawnChart } from "../charts/draw.js";
-import { language, t, type Word } from "../words.js";
+import type { ChartData } from "../../web/protocol.ts";
+import { drawChart, type DrawnChart } from "../charts/draw.ts";
+import { language, t, type Word } from "../words.ts";
 
 export function Chart({ title, note, data }: { title: Word; note: Word; data: ChartData }) {
   const isEmpty = data.series.every(({ values }) => values.every((value) => value === null));

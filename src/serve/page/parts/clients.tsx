@@ -1,9 +1,9 @@
 /** What is on the hosts of the clients that the cluster file lists. */
-import type { ClusterState } from "../../web/protocol.js";
-import { date, relative } from "../format.js";
-import type { Word } from "../words.js";
-import { Card, Table } from "./layout.js";
-import { Status } from "./status.js";
+import type { ClusterState } from "../../web/protocol.ts";
+import { date, relative } from "../format.ts";
+import type { Word } from "../words.ts";
+import { Card, Table } from "./layout.tsx";
+import { Status } from "./status.tsx";
 
 type Hosts = ClusterState["clientHosts"];
 

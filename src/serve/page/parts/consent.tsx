@@ -1,15 +1,15 @@
 /** Shows the plan of an action, asks for the cluster's name, and starts exactly that plan. */
 import { createContext } from "preact";
 import { useContext, useEffect, useRef, useState } from "preact/hooks";
-import type { ClusterState, Hindrance, Prepared, RunConsent, RunKind } from "../../web/protocol.js";
-import { call, type Answer } from "../api.js";
-import { ifKnown } from "../format.js";
-import { linkTo, pathOf } from "../route.js";
-import type { ViewProps } from "../views/view.js";
-import { t, type Word } from "../words.js";
-import { CauseFacts } from "./cause.js";
-import { Plan } from "./plan.js";
-import { failureNotice, Notice } from "./status.js";
+import type { ClusterState, Hindrance, Prepared, RunConsent, RunKind } from "../../web/protocol.ts";
+import { call, type Answer } from "../api.ts";
+import { ifKnown } from "../format.ts";
+import { linkTo, pathOf } from "../route.ts";
+import type { ViewProps } from "../views/view.ts";
+import { t, type Word } from "../words.ts";
+import { CauseFacts } from "./cause.tsx";
+import { Plan } from "./plan.tsx";
+import { failureNotice, Notice } from "./status.tsx";
 
 const actionNames = {
   apply: "Apply",

@@ -1,15 +1,15 @@
 /** What is read only while something is wrong, or on request: logs, and sizes by prefix. */
 import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
-import { share } from "../../../render/size.js";
-import type { Diagnosis, Refusal } from "../../web/protocol.js";
-import { call } from "../api.js";
-import { bytes, relative } from "../format.js";
-import { pathOf } from "../route.js";
-import type { ViewProps } from "../views/view.js";
-import { language, t } from "../words.js";
-import { Bar, Card, Message, Table } from "./layout.js";
-import { failureNotice } from "./status.js";
+import { share } from "../../../render/size.ts";
+import type { Diagnosis, Refusal } from "../../web/protocol.ts";
+import { call } from "../api.ts";
+import { bytes, relative } from "../format.ts";
+import { pathOf } from "../route.ts";
+import type { ViewProps } from "../views/view.ts";
+import { language, t } from "../words.ts";
+import { Bar, Card, Message, Table } from "./layout.tsx";
+import { failureNotice } from "./status.tsx";
 
 type Props = Omit<ViewProps, "item">;
 

@@ -1,11 +1,11 @@
 /** The headline figures of a cluster. Only a figure that is known of every member can look good. */
 import type { ComponentChildren, JSX } from "preact";
-import { share } from "../../../render/size.js";
-import type { ClusterState, Figure } from "../../web/protocol.js";
-import { bytes, duration } from "../format.js";
-import { t, type Word } from "../words.js";
-import { Bar, when } from "./layout.js";
-import { diskWords, quorumText, Status, toneOf } from "./status.js";
+import { share } from "../../../render/size.ts";
+import type { ClusterState, Figure } from "../../web/protocol.ts";
+import { bytes, duration } from "../format.ts";
+import { t, type Word } from "../words.ts";
+import { Bar, when } from "./layout.tsx";
+import { diskWords, quorumText, Status, toneOf } from "./status.tsx";
 
 interface Tile {
   /** undefined: unknown. */

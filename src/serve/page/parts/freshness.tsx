@@ -1,7 +1,7 @@
-import type { ClusterState, Source } from "../../web/protocol.js";
-import { relative } from "../format.js";
-import { t, type Word } from "../words.js";
-import { Notice } from "./status.js";
+import type { ClusterState, Source } from "../../web/protocol.ts";
+import { relative } from "../format.ts";
+import { t, type Word } from "../words.ts";
+import { Notice } from "./status.tsx";
 
 export const sourceNames = {
   api: "Members",

@@ -1,8 +1,8 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
-import type { User } from "../../web/protocol.js";
-import { signOut, store } from "../api.js";
-import { language, t } from "../words.js";
+import type { User } from "../../web/protocol.ts";
+import { signOut, store } from "../api.ts";
+import { language, t } from "../words.ts";
 
 export const Header = ({ user }: { user: User | undefined }) => (
   <header class="row">

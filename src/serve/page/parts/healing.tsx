@@ -1,13 +1,13 @@
 /** The policy of self-healing, its spares, and the switch that pauses it for maintenance. */
 import { useState } from "preact/hooks";
-import type { HealingPause, HealingState, PauseRequest, Refusal, SpareState } from "../../web/protocol.js";
-import { call } from "../api.js";
-import { date, duration } from "../format.js";
-import { pathOf } from "../route.js";
-import type { ViewProps } from "../views/view.js";
-import { t, type Word } from "../words.js";
-import { Card, Facts, Message, Table, when } from "./layout.js";
-import { failureNotice, Status } from "./status.js";
+import type { HealingPause, HealingState, PauseRequest, Refusal, SpareState } from "../../web/protocol.ts";
+import { call } from "../api.ts";
+import { date, duration } from "../format.ts";
+import { pathOf } from "../route.ts";
+import type { ViewProps } from "../views/view.ts";
+import { t, type Word } from "../words.ts";
+import { Card, Facts, Message, Table, when } from "./layout.tsx";
+import { failureNotice, Status } from "./status.tsx";
 
 type Props = Omit<ViewProps, "item">;
 

@@ -7,13 +7,13 @@ import type {
   History,
   Measure,
   MoreMeasure,
-} from "../../web/protocol.js";
-import { eventsOf, type ClusterEvent } from "../events.js";
-import { clock, date, duration, zone } from "../format.js";
-import { linkTo } from "../route.js";
-import { t, type Word } from "../words.js";
-import { Chart } from "./chart.js";
-import { Card, Message, Table } from "./layout.js";
+} from "../../web/protocol.ts";
+import { eventsOf, type ClusterEvent } from "../events.ts";
+import { clock, date, duration, zone } from "../format.ts";
+import { linkTo } from "../route.ts";
+import { t, type Word } from "../words.ts";
+import { Chart } from "./chart.tsx";
+import { Card, Message, Table } from "./layout.tsx";
 
 type Column = ChartSeries["values"];
 

@@ -1,12 +1,12 @@
 /** The record of an incident: its causes, what failed and was done in their order, what was lost, and what is left. */
 import type { JSX } from "preact";
-import type { ClusterState, Incident, IncidentEntry } from "../../web/protocol.js";
-import { clock, date } from "../format.js";
-import { linkTo } from "../route.js";
-import { t, type Word } from "../words.js";
-import { CauseText } from "./cause.js";
-import { Facts, Message } from "./layout.js";
-import { Status } from "./status.js";
+import type { ClusterState, Incident, IncidentEntry } from "../../web/protocol.ts";
+import { clock, date } from "../format.ts";
+import { linkTo } from "../route.ts";
+import { t, type Word } from "../words.ts";
+import { CauseText } from "./cause.tsx";
+import { Facts, Message } from "./layout.tsx";
+import { Status } from "./status.tsx";
 
 const mostEntries = 6;
 

@@ -1,18 +1,18 @@
 /** One incident is one card: its cause, what was done, and what is left. Its alerts and logs are folded into it. */
 import type { ComponentChildren } from "preact";
-import type { ClusterState, Finding, Incident } from "../../web/protocol.js";
-import { date, duration, now } from "../format.js";
-import { isRepairing, troubleOf } from "../trouble.js";
-import type { ViewProps } from "../views/view.js";
-import { t, type Word } from "../words.js";
-import { FoldedAlerts } from "./alerts.js";
-import { CauseFacts, CauseText } from "./cause.js";
-import { ActionButton } from "./consent.js";
-import { LogLines } from "./examination.js";
-import { Course, Story } from "./incident-story.js";
-import { Card, Message } from "./layout.js";
-import { clusterHealthOf, Notice, Status, toneOf } from "./status.js";
-import { Cautions, Remainder, WithoutCause } from "./verdict.js";
+import type { ClusterState, Finding, Incident } from "../../web/protocol.ts";
+import { date, duration, now } from "../format.ts";
+import { isRepairing, troubleOf } from "../trouble.ts";
+import type { ViewProps } from "../views/view.ts";
+import { t, type Word } from "../words.ts";
+import { FoldedAlerts } from "./alerts.tsx";
+import { CauseFacts, CauseText } from "./cause.tsx";
+import { ActionButton } from "./consent.tsx";
+import { LogLines } from "./examination.tsx";
+import { Course, Story } from "./incident-story.tsx";
+import { Card, Message } from "./layout.tsx";
+import { clusterHealthOf, Notice, Status, toneOf } from "./status.tsx";
+import { Cautions, Remainder, WithoutCause } from "./verdict.tsx";
 
 type Props = Omit<ViewProps, "item">;
 

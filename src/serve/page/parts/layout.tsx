@@ -1,7 +1,7 @@
 /** Cards, tables and lists of values. undefined is shown as "unknown", never as nothing. */
 import type { ComponentChildren } from "preact";
-import { date, relative } from "../format.js";
-import { t, type Word } from "../words.js";
+import { date, relative } from "../format.ts";
+import { t, type Word } from "../words.ts";
 
 export const Unknown = () => <span class="dim">{t("unknown")}</span>;
 

@@ -1,11 +1,11 @@
 /** The table of members. A phone leaves the minor columns to each member's own view. */
 import type { JSX } from "preact";
-import type { ClusterState, MemberState } from "../../web/protocol.js";
-import { bytes, duration, ifKnown } from "../format.js";
-import { linkTo } from "../route.js";
-import { t } from "../words.js";
-import { Card, Table } from "./layout.js";
-import { freeDiskOf, healthOf, readinessOf, roleOf, Status } from "./status.js";
+import type { ClusterState, MemberState } from "../../web/protocol.ts";
+import { bytes, duration, ifKnown } from "../format.ts";
+import { linkTo } from "../route.ts";
+import { t } from "../words.ts";
+import { Card, Table } from "./layout.tsx";
+import { freeDiskOf, healthOf, readinessOf, roleOf, Status } from "./status.tsx";
 
 export const Members = ({ cluster }: { cluster: ClusterState }): JSX.Element => (
   <Card title="Members" look="members">

@@ -1,8 +1,8 @@
 /** A plan: its stages and steps, with the risk, the quorum and the file diffs of each. */
-import type { PlanView, SettingsView, StepView } from "../../web/protocol.js";
-import { t } from "../words.js";
-import { Message, Table } from "./layout.js";
-import { problemNotice } from "./status.js";
+import type { PlanView, SettingsView, StepView } from "../../web/protocol.ts";
+import { t } from "../words.ts";
+import { Message, Table } from "./layout.tsx";
+import { problemNotice } from "./status.tsx";
 
 const tones: Readonly<Record<string, string>> = { "+": "good", "-": "bad", "!": "bad", "~": "warn", "@": "dim" };
 

@@ -1,12 +1,12 @@
 /** The last rehearsal of each repair, with its obstacles. */
 import type { JSX } from "preact";
-import type { RehearsalState } from "../../web/protocol.js";
-import { duration } from "../format.js";
-import type { ViewProps } from "../views/view.js";
-import { t } from "../words.js";
-import { ActionButton, WhyNotOffered } from "./consent.js";
-import { Card, Facts, Message, when } from "./layout.js";
-import { Notice, problemNotice, Status } from "./status.js";
+import type { RehearsalState } from "../../web/protocol.ts";
+import { duration } from "../format.ts";
+import type { ViewProps } from "../views/view.ts";
+import { t } from "../words.ts";
+import { ActionButton, WhyNotOffered } from "./consent.tsx";
+import { Card, Facts, Message, when } from "./layout.tsx";
+import { Notice, problemNotice, Status } from "./status.tsx";
 
 const repairNames = { restore: "Restore", recover: "Recovery", rebuild: "Rebuild" } as const;
 

@@ -1,9 +1,9 @@
 /** States. Each has a word and a sign besides its colour. */
 import type { ComponentChildren } from "preact";
-import type { FleetRow, MemberState, ProblemView, QuorumState, Refusal } from "../../web/protocol.js";
-import { bytes } from "../format.js";
-import { t, type Word } from "../words.js";
-import { Message } from "./layout.js";
+import type { FleetRow, MemberState, ProblemView, QuorumState, Refusal } from "../../web/protocol.ts";
+import { bytes } from "../format.ts";
+import { t, type Word } from "../words.ts";
+import { Message } from "./layout.tsx";
 
 const tones: Readonly<Record<"good" | "warn" | "bad", readonly Word[]>> = {
   good: [

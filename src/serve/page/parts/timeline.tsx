@@ -1,10 +1,10 @@
 /** Every backup location on one time axis. Shapes differ, so that no meaning rests on a colour alone. */
 import { useState } from "preact/hooks";
-import type { BackupsState } from "../../web/protocol.js";
-import { ticksBetween } from "../charts/ticks.js";
-import { date, dayMs, duration, now, zone } from "../format.js";
-import { language, t, type Word } from "../words.js";
-import { Card, when } from "./layout.js";
+import type { BackupsState } from "../../web/protocol.ts";
+import { ticksBetween } from "../charts/ticks.ts";
+import { date, dayMs, duration, now, zone } from "../format.ts";
+import { language, t, type Word } from "../words.ts";
+import { Card, when } from "./layout.tsx";
 
 type Lane = NonNullable<BackupsState["timelines"]>[number];
 type Mark = Lane["marks"][number];

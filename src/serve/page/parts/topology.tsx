@@ -1,7 +1,7 @@
 /** The members on a ring, each with a line to the leader that it follows. Members without a vote are dashed. */
-import type { ClusterState, MemberState } from "../../web/protocol.js";
-import { t } from "../words.js";
-import { healthOf, roleOf, signs, toneOf } from "./status.js";
+import type { ClusterState, MemberState } from "../../web/protocol.ts";
+import { t } from "../words.ts";
+import { healthOf, roleOf, signs, toneOf } from "./status.tsx";
 
 const roleText = (member: MemberState): string => {
   const role = t(roleOf(member));

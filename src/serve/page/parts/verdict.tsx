@@ -1,8 +1,8 @@
 /** What the causes of a verdict leave open. */
-import type { Diagnosis } from "../../web/protocol.js";
-import { t } from "../words.js";
-import { Lines } from "./cause.js";
-import { Facts, Message, paragraph } from "./layout.js";
+import type { Diagnosis } from "../../web/protocol.ts";
+import { t } from "../words.ts";
+import { Lines } from "./cause.tsx";
+import { Facts, Message, paragraph } from "./layout.tsx";
 
 export function WithoutCause({ lacksCause, next }: { lacksCause: boolean; next: string | undefined }) {
   const facts = { ...(lacksCause && { Cause: t("not known") }), ...(next && { Next: <Message text={next} /> }) };

@@ -1,9 +1,9 @@
-import type { AdviceState } from "../../web/protocol.js";
-import { Freshness } from "../parts/freshness.js";
-import { Card, Message, Unknown } from "../parts/layout.js";
-import { Notice } from "../parts/status.js";
-import { t } from "../words.js";
-import type { ViewProps } from "./view.js";
+import type { AdviceState } from "../../web/protocol.ts";
+import { Freshness } from "../parts/freshness.tsx";
+import { Card, Message, Unknown } from "../parts/layout.tsx";
+import { Notice } from "../parts/status.tsx";
+import { t } from "../words.ts";
+import type { ViewProps } from "./view.ts";
 
 export const Advice = ({ cluster }: ViewProps) => (
   <Card title="Advice">

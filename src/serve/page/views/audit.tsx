@@ -1,12 +1,12 @@
 import type { JSX } from "preact";
 import { useEffect, useState } from "preact/hooks";
-import type { ActionKind, AuditAction, AuditActions } from "../../web/protocol.js";
-import { call, type Answer } from "../api.js";
-import { date } from "../format.js";
-import { Card, Table } from "../parts/layout.js";
-import { failureNotice, Notice, Status } from "../parts/status.js";
-import { linkTo } from "../route.js";
-import { t, type Word } from "../words.js";
+import type { ActionKind, AuditAction, AuditActions } from "../../web/protocol.ts";
+import { call, type Answer } from "../api.ts";
+import { date } from "../format.ts";
+import { Card, Table } from "../parts/layout.tsx";
+import { failureNotice, Notice, Status } from "../parts/status.tsx";
+import { linkTo } from "../route.ts";
+import { t, type Word } from "../words.ts";
 
 const actionWords: Readonly<Record<ActionKind, Word>> = {
   apply: "Apply",

@@ -1,12 +1,12 @@
-import { bytes, duration, ifKnown } from "../format.js";
-import { HowToRestore, whyKept } from "../parts/backup-row.js";
-import { Freshness } from "../parts/freshness.js";
-import { Card, Facts, Table, when } from "../parts/layout.js";
-import { Rehearsals } from "../parts/rehearsals.js";
-import { Notice, Status } from "../parts/status.js";
-import { Timeline } from "../parts/timeline.js";
-import { t } from "../words.js";
-import type { ViewProps } from "./view.js";
+import { bytes, duration, ifKnown } from "../format.ts";
+import { HowToRestore, whyKept } from "../parts/backup-row.tsx";
+import { Freshness } from "../parts/freshness.tsx";
+import { Card, Facts, Table, when } from "../parts/layout.tsx";
+import { Rehearsals } from "../parts/rehearsals.tsx";
+import { Notice, Status } from "../parts/status.tsx";
+import { Timeline } from "../parts/timeline.tsx";
+import { t } from "../words.ts";
+import type { ViewProps } from "./view.ts";
 
 export const Backups = ({ cluster, live, cluster: { backups, archive, observed } }: ViewProps) => (
   <>

@@ -1,11 +1,11 @@
-import type { CertificateState } from "../../web/protocol.js";
-import { date, dayMs, now, relative } from "../format.js";
-import { Freshness } from "../parts/freshness.js";
-import { Card, Table } from "../parts/layout.js";
-import { Notice, Status } from "../parts/status.js";
-import { language, t, type Word } from "../words.js";
-import { adviceNotice } from "./advice.js";
-import type { ViewProps } from "./view.js";
+import type { CertificateState } from "../../web/protocol.ts";
+import { date, dayMs, now, relative } from "../format.ts";
+import { Freshness } from "../parts/freshness.tsx";
+import { Card, Table } from "../parts/layout.tsx";
+import { Notice, Status } from "../parts/status.tsx";
+import { language, t, type Word } from "../words.ts";
+import { adviceNotice } from "./advice.tsx";
+import type { ViewProps } from "./view.ts";
 
 export const soonestFirst = (certificates: readonly CertificateState[]): CertificateState[] =>
   certificates.toSorted((a, b) => a.notAfter - b.notAfter);

@@ -1,10 +1,10 @@
-import { date } from "../format.js";
-import { Freshness } from "../parts/freshness.js";
-import { Card } from "../parts/layout.js";
-import { Plan } from "../parts/plan.js";
-import { driftStatus, Status } from "../parts/status.js";
-import { t } from "../words.js";
-import type { ViewProps } from "./view.js";
+import { date } from "../format.ts";
+import { Freshness } from "../parts/freshness.tsx";
+import { Card } from "../parts/layout.tsx";
+import { Plan } from "../parts/plan.tsx";
+import { driftStatus, Status } from "../parts/status.tsx";
+import { t } from "../words.ts";
+import type { ViewProps } from "./view.ts";
 
 export const Drift = ({ cluster, cluster: { drift } }: ViewProps) => (
   <Card title="What quorate up would do now">

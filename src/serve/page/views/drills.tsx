@@ -1,11 +1,11 @@
-import type { ChartData, DrillCharts, DrillMeasures, DrillState } from "../../web/protocol.js";
-import { clock, date, duration, ifKnown } from "../format.js";
-import { Chart } from "../parts/chart.js";
-import { Card, Facts, Message, paragraph, Table } from "../parts/layout.js";
-import { Status } from "../parts/status.js";
-import { linkTo } from "../route.js";
-import { isWord, t } from "../words.js";
-import type { ViewProps } from "./view.js";
+import type { ChartData, DrillCharts, DrillMeasures, DrillState } from "../../web/protocol.ts";
+import { clock, date, duration, ifKnown } from "../format.ts";
+import { Chart } from "../parts/chart.tsx";
+import { Card, Facts, Message, paragraph, Table } from "../parts/layout.tsx";
+import { Status } from "../parts/status.tsx";
+import { linkTo } from "../route.ts";
+import { isWord, t } from "../words.ts";
+import type { ViewProps } from "./view.ts";
 
 export const Drills = ({ cluster: { id, drills } }: ViewProps) => (
   <Card title="Drills">

@@ -1,11 +1,11 @@
 /** All clusters, those in trouble first. */
 import { useState } from "preact/hooks";
-import type { FleetRow } from "../../web/protocol.js";
-import { ifKnown } from "../format.js";
-import { Facts, when } from "../parts/layout.js";
-import { clusterHealthOf, driftStatus, quorumText, Status } from "../parts/status.js";
-import { linkTo } from "../route.js";
-import { t } from "../words.js";
+import type { FleetRow } from "../../web/protocol.ts";
+import { ifKnown } from "../format.ts";
+import { Facts, when } from "../parts/layout.tsx";
+import { clusterHealthOf, driftStatus, quorumText, Status } from "../parts/status.tsx";
+import { linkTo } from "../route.ts";
+import { t } from "../words.ts";
 
 const healths = ["down", "degraded", "unknown", "healthy"] as const;
 const mostCards = 120;

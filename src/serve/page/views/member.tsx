@@ -1,13 +1,13 @@
-import { bytes, date, duration, ifKnown } from "../format.js";
-import { Log } from "../parts/examination.js";
-import { Freshness } from "../parts/freshness.js";
-import { Charts } from "../parts/history.js";
-import { IncidentCard } from "../parts/incident.js";
-import { Card, Facts } from "../parts/layout.js";
-import { freeDiskOf, healthOf, Notice, readinessOf, roleOf, Status } from "../parts/status.js";
-import { t } from "../words.js";
-import { adviceNotice } from "./advice.js";
-import type { ViewProps } from "./view.js";
+import { bytes, date, duration, ifKnown } from "../format.ts";
+import { Log } from "../parts/examination.tsx";
+import { Freshness } from "../parts/freshness.tsx";
+import { Charts } from "../parts/history.tsx";
+import { IncidentCard } from "../parts/incident.tsx";
+import { Card, Facts } from "../parts/layout.tsx";
+import { freeDiskOf, healthOf, Notice, readinessOf, roleOf, Status } from "../parts/status.tsx";
+import { t } from "../words.ts";
+import { adviceNotice } from "./advice.tsx";
+import type { ViewProps } from "./view.ts";
 
 export function Member({ cluster, live, item }: ViewProps) {
   const member = cluster.members.find(({ name }) => name === item);

@@ -1,10 +1,10 @@
-import { clock, date, duration, ifKnown } from "../format.js";
-import { Card, Facts, Message } from "../parts/layout.js";
-import { Plan } from "../parts/plan.js";
-import { failureNotice, Status } from "../parts/status.js";
-import { linkTo } from "../route.js";
-import { t } from "../words.js";
-import type { ViewProps } from "./view.js";
+import { clock, date, duration, ifKnown } from "../format.ts";
+import { Card, Facts, Message } from "../parts/layout.tsx";
+import { Plan } from "../parts/plan.tsx";
+import { failureNotice, Status } from "../parts/status.tsx";
+import { linkTo } from "../route.ts";
+import { t } from "../words.ts";
+import type { ViewProps } from "./view.ts";
 
 export function Run({ cluster, live: { run } }: ViewProps) {
   if (!run) return <h2>{t("Not found")}</h2>;

@@ -1,12 +1,12 @@
 import { useState } from "preact/hooks";
-import type { RunRow } from "../../web/protocol.js";
-import { call, type Answer } from "../api.js";
-import { date, duration, ifKnown } from "../format.js";
-import { Card, Table } from "../parts/layout.js";
-import { failureNotice, Status } from "../parts/status.js";
-import { linkTo, pathOf } from "../route.js";
-import { t } from "../words.js";
-import type { ViewProps } from "./view.js";
+import type { RunRow } from "../../web/protocol.ts";
+import { call, type Answer } from "../api.ts";
+import { date, duration, ifKnown } from "../format.ts";
+import { Card, Table } from "../parts/layout.tsx";
+import { failureNotice, Status } from "../parts/status.tsx";
+import { linkTo, pathOf } from "../route.ts";
+import { t } from "../words.ts";
+import type { ViewProps } from "./view.ts";
 
 export function Runs({ cluster }: ViewProps) {
   const [older, setOlder] = useState<Answer<readonly RunRow[]>>();

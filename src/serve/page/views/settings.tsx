@@ -1,11 +1,11 @@
-import type { ClusterState, Source } from "../../web/protocol.js";
-import { duration } from "../format.js";
-import { sourceName, sourceNames } from "../parts/freshness.js";
-import { Card, Facts, Message, Table, when } from "../parts/layout.js";
-import { Status } from "../parts/status.js";
-import { linkTo } from "../route.js";
-import { t } from "../words.js";
-import type { ViewProps } from "./view.js";
+import type { ClusterState, Source } from "../../web/protocol.ts";
+import { duration } from "../format.ts";
+import { sourceName, sourceNames } from "../parts/freshness.tsx";
+import { Card, Facts, Message, Table, when } from "../parts/layout.tsx";
+import { Status } from "../parts/status.tsx";
+import { linkTo } from "../route.ts";
+import { t } from "../words.ts";
+import type { ViewProps } from "./view.ts";
 
 export const Settings = ({ cluster, cluster: { schedules, settings, observed, duty, file, clusterId } }: ViewProps) => (
   <>

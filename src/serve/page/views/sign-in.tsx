@@ -1,8 +1,8 @@
 import { useState } from "preact/hooks";
-import type { Refusal } from "../../web/protocol.js";
-import { signIn } from "../api.js";
-import { Notice } from "../parts/status.js";
-import { t } from "../words.js";
+import type { Refusal } from "../../web/protocol.ts";
+import { signIn } from "../api.ts";
+import { Notice } from "../parts/status.tsx";
+import { t } from "../words.ts";
 
 /** @param props refusal: why a one-time link did not work */
 export function SignIn(props: { refusal: Refusal | undefined }) {

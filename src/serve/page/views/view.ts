@@ -1,5 +1,5 @@
-import type { ClusterState } from "../../web/protocol.js";
-import type { Live } from "../live.js";
+import type { ClusterState } from "../../web/protocol.ts";
+import type { Live } from "../live.ts";
 
 /** What each view of a cluster gets. */
 export interface ViewProps {

@@ -1,7 +1,7 @@
 /** What failing disks do to the files of a member that does not run. */
 import { closeSync, openSync, readdirSync, readFileSync, writeFileSync, writeSync } from "node:fs";
 import { join } from "node:path";
-import { value } from "./members.js";
+import { value } from "./members.ts";
 
 export const databaseIn = (data: string): string => join(data, "member", "snap", "db");
 

@@ -2,11 +2,11 @@
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect } from "vitest";
-import { LocalOperator, said } from "../../../cli/quorate.js";
-import { until } from "../../../lab/execute.js";
-import { localShell } from "../shell.js";
-import type { Scene, Setting } from "../trial.js";
-import { value } from "./members.js";
+import { LocalOperator, said } from "../../../cli/quorate.ts";
+import { until } from "../../../lab/execute.ts";
+import { localShell } from "../shell.ts";
+import type { Scene, Setting } from "../trial.ts";
+import { value } from "./members.ts";
 
 export interface FileCluster {
   readonly operator: LocalOperator;

@@ -4,15 +4,15 @@ import { once } from "node:events";
 import { closeSync, copyFileSync, openSync, readFileSync, renameSync } from "node:fs";
 import { join } from "node:path";
 import { expect } from "vitest";
-import type { Finding } from "../../../../src/engine/diagnosis/finding.js";
-import { until } from "../../../lab/execute.js";
-import { etcdFolder } from "../../../support/etcd-binaries.js";
-import type { RealEtcd } from "../../../support/real-etcd.js";
-import type { RealMember } from "../../../support/real-member.js";
-import { followSteps } from "../operator.js";
-import { localShell, quoted, type Shell } from "../shell.js";
-import { acceptWrites, memberOf, mustCtl, plainEtcd, untilLogged } from "../staging/plain-etcd.js";
-import type { Line, Scene, Setting } from "../trial.js";
+import type { Finding } from "../../../../src/engine/diagnosis/finding.ts";
+import { until } from "../../../lab/execute.ts";
+import { etcdFolder } from "../../../support/etcd-binaries.ts";
+import type { RealEtcd } from "../../../support/real-etcd.ts";
+import type { RealMember } from "../../../support/real-member.ts";
+import { followSteps } from "../operator.ts";
+import { localShell, quoted, type Shell } from "../shell.ts";
+import { acceptWrites, memberOf, mustCtl, plainEtcd, untilLogged } from "../staging/plain-etcd.ts";
+import type { Line, Scene, Setting } from "../trial.ts";
 
 export const everyLine: readonly Line[] = ["3.4", "3.5", "3.6"];
 

@@ -2,11 +2,11 @@
 import { once } from "node:events";
 import { connect, type ClientHttp2Session, type ClientHttp2Stream } from "node:http2";
 import { connect as connectTcp } from "node:net";
-import { RangeRequest, TxnRequest, WatchRequest } from "../../../../src/adapters/etcd/proto/rpc.js";
-import { op, prefixEnd } from "../../../etcd-client/client.js";
-import type { Setting } from "../trial.js";
-import { repeat, type End } from "./load.js";
-import type { StagedMember } from "./staged.js";
+import { RangeRequest, TxnRequest, WatchRequest } from "../../../../src/adapters/etcd/proto/rpc.ts";
+import { op, prefixEnd } from "../../../etcd-client/client.ts";
+import type { Setting } from "../trial.ts";
+import { repeat, type End } from "./load.ts";
+import type { StagedMember } from "./staged.ts";
 
 /** Reads all keys below a prefix at once, again and again. */
 export function listAll(setting: Setting, member: StagedMember, prefix: string): End {

@@ -1,9 +1,9 @@
 /** A cluster whose members reach each other through proxies that delay all data. */
 import { once } from "node:events";
 import { connect, createServer, type AddressInfo, type Socket } from "node:net";
-import type { RealEtcd } from "../../../support/real-etcd.js";
-import type { Setting } from "../trial.js";
-import { plainEtcd, started, type Staged } from "./staged.js";
+import type { RealEtcd } from "../../../support/real-etcd.ts";
+import type { Setting } from "../trial.ts";
+import { plainEtcd, started, type Staged } from "./staged.ts";
 
 export interface FarPeers extends Staged {
   readonly etcd: RealEtcd;

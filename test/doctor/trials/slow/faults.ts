@@ -3,10 +3,10 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { until } from "../../../lab/execute.js";
-import type { Setting } from "../trial.js";
-import type { End } from "./load.js";
-import { must, type StagedMember } from "./staged.js";
+import { until } from "../../../lab/execute.ts";
+import type { Setting } from "../trial.ts";
+import type { End } from "./load.ts";
+import { must, type StagedMember } from "./staged.ts";
 
 export interface Delay {
   /** The path of strace. */

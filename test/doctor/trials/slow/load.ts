@@ -1,8 +1,8 @@
 /** Ordinary clients, and how long their requests take. */
 import { setTimeout as sleep } from "node:timers/promises";
-import { op } from "../../../etcd-client/client.js";
-import type { Setting } from "../trial.js";
-import type { StagedMember } from "./staged.js";
+import { op } from "../../../etcd-client/client.ts";
+import type { Setting } from "../trial.ts";
+import type { StagedMember } from "./staged.ts";
 
 /** Ends a fault or a load. It may be called again. */
 export type End = () => Promise<void>;

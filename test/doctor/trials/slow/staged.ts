@@ -1,13 +1,13 @@
 /** Running clusters in which a trial causes its fault: plain etcd, or one that quorate has built. */
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { openClient, type EtcdClient } from "../../../etcd-client/client.js";
-import { until } from "../../../lab/execute.js";
-import { DatabaseCluster } from "../../../maintenance/database-cluster.js";
-import { realEtcd, type RealEtcd } from "../../../support/real-etcd.js";
-import { clientOptions } from "../../../workload/child.js";
-import { localShell, type Shell } from "../shell.js";
-import type { Setting } from "../trial.js";
+import { openClient, type EtcdClient } from "../../../etcd-client/client.ts";
+import { until } from "../../../lab/execute.ts";
+import { DatabaseCluster } from "../../../maintenance/database-cluster.ts";
+import { realEtcd, type RealEtcd } from "../../../support/real-etcd.ts";
+import { clientOptions } from "../../../workload/child.ts";
+import { localShell, type Shell } from "../shell.ts";
+import type { Setting } from "../trial.ts";
 
 export interface StagedMember {
   readonly name: string;

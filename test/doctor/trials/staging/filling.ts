@@ -1,9 +1,9 @@
 /** Fills the database of a single member. */
-import { openClient, type EtcdClient } from "../../../etcd-client/client.js";
-import type { RealEtcd } from "../../../support/real-etcd.js";
-import { fillQuota } from "../../../truth/catalogue/faults.js";
-import type { Setting } from "../trial.js";
-import { memberOf, mustCtl, plainEtcd } from "./plain-etcd.js";
+import { openClient, type EtcdClient } from "../../../etcd-client/client.ts";
+import type { RealEtcd } from "../../../support/real-etcd.ts";
+import { fillQuota } from "../../../truth/catalogue/faults.ts";
+import type { Setting } from "../trial.ts";
+import { memberOf, mustCtl, plainEtcd } from "./plain-etcd.ts";
 
 export const quotaBytes: number = 16 << 20;
 

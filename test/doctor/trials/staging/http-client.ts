@@ -1,7 +1,7 @@
 import { request as plainRequest } from "node:http";
 import { request as tlsRequest } from "node:https";
 import { text } from "node:stream/consumers";
-import type { RealEtcd } from "../../../support/real-etcd.js";
+import type { RealEtcd } from "../../../support/real-etcd.ts";
 
 /** Sends a GET, or a POST with a body. @returns the body of the answer, or the error of the connection */
 export function httpText(url: string, tls: RealEtcd["tls"], body?: string): Promise<string> {

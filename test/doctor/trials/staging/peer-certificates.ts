@@ -3,11 +3,11 @@ import { execFileSync } from "node:child_process";
 import { copyFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import type { RealEtcd } from "../../../support/real-etcd.js";
-import type { PemPair, TestAuthority } from "../../../support/test-certificates.js";
-import { localShell } from "../shell.js";
-import type { Scene, Setting } from "../trial.js";
-import { acceptWrites, logsOf, memberOf, namesFor, plainEtcd, untilLogged } from "./plain-etcd.js";
+import type { RealEtcd } from "../../../support/real-etcd.ts";
+import type { PemPair, TestAuthority } from "../../../support/test-certificates.ts";
+import { localShell } from "../shell.ts";
+import type { Scene, Setting } from "../trial.ts";
+import { acceptWrites, logsOf, memberOf, namesFor, plainEtcd, untilLogged } from "./plain-etcd.ts";
 
 /** The members dial it from 127.0.0.1. */
 export const address = "127.0.0.2";

@@ -1,10 +1,10 @@
 /** Local members that quorate did not create, as trials of space, peers, TLS and clients stage them. */
 import { readFileSync } from "node:fs";
-import { until } from "../../../lab/execute.js";
-import { realEtcd, type RealEtcd, type RealEtcdOptions } from "../../../support/real-etcd.js";
-import type { RealMember } from "../../../support/real-member.js";
-import type { Setting } from "../trial.js";
-import { httpText } from "./http-client.js";
+import { until } from "../../../lab/execute.ts";
+import { realEtcd, type RealEtcd, type RealEtcdOptions } from "../../../support/real-etcd.ts";
+import type { RealMember } from "../../../support/real-member.ts";
+import type { Setting } from "../trial.ts";
+import { httpText } from "./http-client.ts";
 
 /** 3.4 writes plain text, as it does by default. */
 export async function plainEtcd(

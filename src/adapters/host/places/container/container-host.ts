@@ -1,19 +1,19 @@
 /** A member's container as a host: its runtime starts and stops it, and a helper has its files. */
 import { posix } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
-import { QuorateError } from "../../../../base/errors/errors.js";
-import { again, byHand } from "../../../../base/errors/advice.js";
-import type { ContainerStorage, WorkloadMember } from "../../../../cluster-file/workload.js";
-import type { Host, HostAction, HostObservation, HostQuestion, LockHolder, Reachable } from "../../host.js";
-import { ShellHost, type ShellHostOptions } from "../../shell-host.js";
-import { ownersConfig } from "../in-place.js";
-import { CallOrder } from "./call-order.js";
-import type { ContainerState } from "./container.js";
-import { FaultShell, isOfFault } from "./fault-shell.js";
-import { guardedHelper, type GuardedContainer } from "./guarded-volume.js";
-import { isLongRead, readSparse } from "./read-sparse.js";
-import { HelperShell } from "./volume-shell.js";
-import type { OpenedContainer } from "./runtime.js";
+import { QuorateError } from "../../../../base/errors/errors.ts";
+import { again, byHand } from "../../../../base/errors/advice.ts";
+import type { ContainerStorage, WorkloadMember } from "../../../../cluster-file/workload.ts";
+import type { Host, HostAction, HostObservation, HostQuestion, LockHolder, Reachable } from "../../host.ts";
+import { ShellHost, type ShellHostOptions } from "../../shell-host.ts";
+import { ownersConfig } from "../in-place.ts";
+import { CallOrder } from "./call-order.ts";
+import type { ContainerState } from "./container.ts";
+import { FaultShell, isOfFault } from "./fault-shell.ts";
+import { guardedHelper, type GuardedContainer } from "./guarded-volume.ts";
+import { isLongRead, readSparse } from "./read-sparse.ts";
+import { HelperShell } from "./volume-shell.ts";
+import type { OpenedContainer } from "./runtime.ts";
 
 export interface ContainerHostOptions extends ShellHostOptions {
   readonly helperImage: string;

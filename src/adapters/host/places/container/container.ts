@@ -1,10 +1,10 @@
 /** The container of one member, in a pod or of Docker or Podman. Types only. */
-import type { ContainerPlace } from "../../../../cluster-file/workload.js";
-import type { UnsafeData } from "../../../../cluster-file/unsafe-data.js";
-import type { HostLine, ServiceFact, StopEffect } from "../../host.js";
-import type { SetEditor } from "./set-editor.js";
+import type { ContainerPlace } from "../../../../cluster-file/workload.ts";
+import type { UnsafeData } from "../../../../cluster-file/unsafe-data.ts";
+import type { HostLine, ServiceFact, StopEffect } from "../../host.ts";
+import type { SetEditor } from "./set-editor.ts";
 
-export type * from "./set-editor.js";
+export type * from "./set-editor.ts";
 
 /** A container that runs etcd, or would if it were started. All of it is outside text. */
 export interface FoundContainer {

@@ -3,17 +3,17 @@
  * privileged helper among the processes of its machine. The undo waits there, and needs neither quorate nor an API.
  */
 import { posix } from "node:path";
-import { byHand, quorate } from "../../../../base/errors/advice.js";
-import { QuorateError } from "../../../../base/errors/errors.js";
-import type { ContainerPlace } from "../../../../cluster-file/workload.js";
-import type { FaultAction } from "../../faults/actions.js";
-import type { HostAction } from "../../host.js";
-import { quotePath } from "../../quote.js";
-import { ShellHost, type ShellHostOptions } from "../../shell-host.js";
-import { shellScript } from "../../shell-script.js";
-import type { Shell } from "../../shell.js";
-import { guardedHelper } from "./guarded-volume.js";
-import type { HelperContainer, HelperRequest, OpenedContainer } from "./runtime.js";
+import { byHand, quorate } from "../../../../base/errors/advice.ts";
+import { QuorateError } from "../../../../base/errors/errors.ts";
+import type { ContainerPlace } from "../../../../cluster-file/workload.ts";
+import type { FaultAction } from "../../faults/actions.ts";
+import type { HostAction } from "../../host.ts";
+import { quotePath } from "../../quote.ts";
+import { ShellHost, type ShellHostOptions } from "../../shell-host.ts";
+import { shellScript } from "../../shell-script.ts";
+import type { Shell } from "../../shell.ts";
+import { guardedHelper } from "./guarded-volume.ts";
+import type { HelperContainer, HelperRequest, OpenedContainer } from "./runtime.ts";
 
 const state = "/dev/shm/quorate";
 const pending = quotePath(posix.join(state, "drill"));

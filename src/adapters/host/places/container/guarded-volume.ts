@@ -1,9 +1,9 @@
 /** Every helper starts through this guard, so no command mounts the volume of a running member without asking. */
-import { QuorateError } from "../../../../base/errors/errors.js";
-import { adviceOf } from "../../../../base/errors/advised.js";
-import type { StopEffect } from "../../host.js";
-import { setOff } from "../../set-off.js";
-import type { HelperContainer, HelperRequest, OpenedContainer } from "./runtime.js";
+import { QuorateError } from "../../../../base/errors/errors.ts";
+import { adviceOf } from "../../../../base/errors/advised.ts";
+import type { StopEffect } from "../../host.ts";
+import { setOff } from "../../set-off.ts";
+import type { HelperContainer, HelperRequest, OpenedContainer } from "./runtime.ts";
 
 export interface GuardedContainer extends HelperContainer {
   /** These effects were found before its last start. */

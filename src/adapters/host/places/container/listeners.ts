@@ -1,9 +1,9 @@
 /** Says where a member listens inside its container, and how that is reached in a pod. Pure. */
-import { isLoopback } from "../../../../cluster-file/address.js";
-import { addressIn, isAnyAddress } from "../../../../cluster-file/any-address.js";
-import { metricsListenersOf } from "../../../../cluster-file/metrics-urls.js";
-import type { WorkloadMember } from "../../../../cluster-file/workload.js";
-import type { Listener } from "./engine/way.js";
+import { isLoopback } from "../../../../cluster-file/address.ts";
+import { addressIn, isAnyAddress } from "../../../../cluster-file/any-address.ts";
+import { metricsListenersOf } from "../../../../cluster-file/metrics-urls.ts";
+import type { WorkloadMember } from "../../../../cluster-file/workload.ts";
+import type { Listener } from "./engine/way.ts";
 
 export type PodRoute = "forward" | "relay" | "none";
 

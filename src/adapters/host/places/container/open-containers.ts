@@ -1,10 +1,10 @@
 /** Opens the containers of a workload. Nothing is run yet. */
-import type { EnginePlace, Workload } from "../../../../cluster-file/workload.js";
-import { openEngineContainers } from "./engine/open.js";
-import { openPods } from "./pod/open.js";
-import type { OpenedContainer } from "./runtime.js";
-import type { Listener } from "./engine/way.js";
-import { listenersOf } from "./listeners.js";
+import type { EnginePlace, Workload } from "../../../../cluster-file/workload.ts";
+import { openEngineContainers } from "./engine/open.ts";
+import { openPods } from "./pod/open.ts";
+import type { OpenedContainer } from "./runtime.ts";
+import type { Listener } from "./engine/way.ts";
+import { listenersOf } from "./listeners.ts";
 
 /** @returns by the member's name */
 export function openContainers(

@@ -4,10 +4,10 @@
  */
 import { execFile, spawn } from "node:child_process";
 import { randomBytes } from "node:crypto";
-import { lostShell } from "../../commands/command-failure.js";
-import { shellProgram } from "../../shell-loop.js";
-import { Shell, type Ending } from "../../shell.js";
-import type { QuorateError } from "../../../../base/errors/errors.js";
+import { lostShell } from "../../commands/command-failure.ts";
+import { shellProgram } from "../../shell-loop.ts";
+import { Shell, type Ending } from "../../shell.ts";
+import type { QuorateError } from "../../../../base/errors/errors.ts";
 
 export interface Ended {
   /** undefined: it was killed, as after its timeout. `missing` if there is no such program. */

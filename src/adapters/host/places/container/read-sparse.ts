@@ -1,8 +1,8 @@
 /** etcd preallocates its log and its database, and `kubectl exec` would take seconds to transfer those zeros. */
-import type { HostAction } from "../../host.js";
-import { quotePath } from "../../quote.js";
-import { shellScript } from "../../shell-script.js";
-import type { Shell } from "../../shell.js";
+import type { HostAction } from "../../host.ts";
+import { quotePath } from "../../quote.ts";
+import { shellScript } from "../../shell-script.ts";
+import type { Shell } from "../../shell.ts";
 
 type PartRead = Extract<HostAction, { do: "read-part" }>;
 

@@ -5,11 +5,11 @@
 import type { ChildProcessWithoutNullStreams } from "node:child_process";
 import { once } from "node:events";
 import { createServer, type AddressInfo, type Server, type Socket } from "node:net";
-import { within } from "../../../../base/time/within.js";
-import { quote } from "../../quote.js";
-import { shellScript } from "../../shell-script.js";
-import type { HelperContainer, HelperRequest } from "./runtime.js";
-import { HelperShell } from "./volume-shell.js";
+import { within } from "../../../../base/time/within.ts";
+import { quote } from "../../quote.ts";
+import { shellScript } from "../../shell-script.ts";
+import type { HelperContainer, HelperRequest } from "./runtime.ts";
+import { HelperShell } from "./volume-shell.ts";
 
 export interface RelayContainer extends HelperContainer {
   /** Runs a program in it, whose input and output are the child's. Returns at once. */

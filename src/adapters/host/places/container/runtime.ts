@@ -1,7 +1,7 @@
 /** What Kubernetes and the container engines have in common. */
-import type { StopEffect } from "../../host.js";
-import type { Shell } from "../../shell.js";
-import type { Container } from "./container.js";
+import type { StopEffect } from "../../host.ts";
+import type { Shell } from "../../shell.ts";
+import type { Container } from "./container.ts";
 
 /** A container with a shell, on the volumes of a member. Runs share it, so that they see each other's lock. */
 export interface HelperContainer {

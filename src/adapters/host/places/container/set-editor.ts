@@ -1,6 +1,6 @@
 /** The one way in which quorate changes an owner's definition: that of a StatefulSet, for a migration. Types only. */
-import type { Definition, ServiceManifest, SetManifest } from "../../../../platforms/bitnami/migration/manifests.js";
-import type { CronJobManifest, StartContent } from "../../../../platforms/bitnami/migration/manifests.js";
+import type { Definition, ServiceManifest, SetManifest } from "../../../../platforms/bitnami/migration/manifests.ts";
+import type { CronJobManifest, StartContent } from "../../../../platforms/bitnami/migration/manifests.ts";
 
 export interface SetPod {
   readonly name: string;

@@ -2,11 +2,11 @@
  * A member in a pod, or in a container of Docker or Podman. Scripts run only in its helper, which has the files. The
  * state of its process, its start and its stop are the runtime's, and container-host.ts adds them.
  */
-import { invariant } from "../../../../base/errors/errors.js";
-import { walFolder } from "../../observe/observe-process.js";
-import { quotePath } from "../../quote.js";
-import { dataAgeScript, observedDataAge } from "../in-place.js";
-import type { Supervisor } from "../supervisor.js";
+import { invariant } from "../../../../base/errors/errors.ts";
+import { walFolder } from "../../observe/observe-process.ts";
+import { quotePath } from "../../quote.ts";
+import { dataAgeScript, observedDataAge } from "../in-place.ts";
+import type { Supervisor } from "../supervisor.ts";
 
 function byRuntime(): never {
   invariant(false, "no script starts or stops a container");

@@ -2,12 +2,12 @@
  * Keeps the shell in a member's helper container. The helper starts at first use. It is removed when the access ends, or
  * without one when its user does.
  */
-import { invariant } from "../../../../base/errors/errors.js";
-import { currentAccess, demandNotClosing, PerAccess } from "../../access.js";
-import { quotePath } from "../../quote.js";
-import { shellScript } from "../../shell-script.js";
-import type { Shell } from "../../shell.js";
-import type { HelperContainer, HelperRequest } from "./runtime.js";
+import { invariant } from "../../../../base/errors/errors.ts";
+import { currentAccess, demandNotClosing, PerAccess } from "../../access.ts";
+import { quotePath } from "../../quote.ts";
+import { shellScript } from "../../shell-script.ts";
+import type { Shell } from "../../shell.ts";
+import type { HelperContainer, HelperRequest } from "./runtime.ts";
 
 const idleSeconds = 30;
 

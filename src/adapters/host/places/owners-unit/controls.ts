@@ -1,7 +1,7 @@
 /** The scripts that stop and start somebody else's unit, and hold it during a repair. Its files stay as they are. */
-import { quote, quoteUnit } from "../../quote.js";
-import { timeoutAfter, type Controls } from "../controls.js";
-import { controls as ofUnit, dependentsFile, dependentsSeconds, holding, revive } from "../systemd/controls.js";
+import { quote, quoteUnit } from "../../quote.ts";
+import { timeoutAfter, type Controls } from "../controls.ts";
+import { controls as ofUnit, dependentsFile, dependentsSeconds, holding, revive } from "../systemd/controls.ts";
 
 export const controls: Controls = {
   ...holding,

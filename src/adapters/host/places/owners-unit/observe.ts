@@ -1,12 +1,12 @@
 /** Observes somebody else's unit. Pure; accepts any output. */
-import type { MachinePlace } from "../../../../cluster-file/place.js";
-import type { HostQuestion, ServiceFact } from "../../host.js";
-import { claimsIn } from "../../observe/observe-claims.js";
-import type { Sections } from "../../observe/observe-sections.js";
-import type { ScriptCall } from "../controls.js";
-import { dataAgeScript, observedDataAge, ownersConfig } from "../in-place.js";
-import type { SupervisorFacts } from "../supervisor.js";
-import * as ofUnit from "../systemd/observe.js";
+import type { MachinePlace } from "../../../../cluster-file/place.ts";
+import type { HostQuestion, ServiceFact } from "../../host.ts";
+import { claimsIn } from "../../observe/observe-claims.ts";
+import type { Sections } from "../../observe/observe-sections.ts";
+import type { ScriptCall } from "../controls.ts";
+import { dataAgeScript, observedDataAge, ownersConfig } from "../in-place.ts";
+import type { SupervisorFacts } from "../supervisor.ts";
+import * as ofUnit from "../systemd/observe.ts";
 
 export const observationScripts = (question: HostQuestion): ScriptCall[] => [
   ...ofUnit.observationScripts(question),

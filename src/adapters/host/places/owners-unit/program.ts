@@ -1,9 +1,9 @@
 /** Runs the owner's etcd outside of the owner's unit, with other settings. Pure. */
-import { variableOf } from "../../../../cluster-file/flags/lines.js";
-import type { MachinePlace } from "../../../../cluster-file/place.js";
-import type { OwnersProgram } from "../supervisor.js";
-import { unitArgument, unitAssignment } from "../systemd/unit.js";
-import { unitLine } from "../systemd/unit-lines.js";
+import { variableOf } from "../../../../cluster-file/flags/lines.ts";
+import type { MachinePlace } from "../../../../cluster-file/place.ts";
+import type { OwnersProgram } from "../supervisor.ts";
+import { unitArgument, unitAssignment } from "../systemd/unit.ts";
+import { unitLine } from "../systemd/unit-lines.ts";
 
 export function programOf({ program, container }: MachinePlace): OwnersProgram | undefined {
   if (program === undefined || container !== undefined) return undefined;

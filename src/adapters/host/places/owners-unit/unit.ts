@@ -1,10 +1,10 @@
 /** A member in a unit of systemd that somebody else has written. The unit may run etcd in a container. */
-import { invariant } from "../../../../base/errors/errors.js";
-import type { Supervisor } from "../supervisor.js";
-import { systemd } from "../systemd/systemd.js";
-import { controls } from "./controls.js";
-import { factsIn, isInContainer, observationScripts } from "./observe.js";
-import { programOf } from "./program.js";
+import { invariant } from "../../../../base/errors/errors.ts";
+import type { Supervisor } from "../supervisor.ts";
+import { systemd } from "../systemd/systemd.ts";
+import { controls } from "./controls.ts";
+import { factsIn, isInContainer, observationScripts } from "./observe.ts";
+import { programOf } from "./program.ts";
 
 export const ownersUnit: Supervisor = {
   switchesUser: true,

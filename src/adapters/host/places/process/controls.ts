@@ -1,6 +1,6 @@
 /** The scripts that start and stop a plain process. Nothing loads a run script, and nothing starts it at boot. */
-import { quotePath } from "../../quote.js";
-import { timeoutAfter, type Controls } from "../controls.js";
+import { quotePath } from "../../quote.ts";
+import { timeoutAfter, type Controls } from "../controls.ts";
 
 const folder = "host/places/process";
 const becomeMember = { textOf: `${folder}/become-member.sh` };

@@ -1,11 +1,11 @@
 /** Observes a member by its process ID file. Pure; accepts any output. */
-import { linesSince } from "../../../../base/files/log-lines.js";
-import type { HostQuestion, PathStat } from "../../host.js";
-import { logTailIn, processArguments, processIn } from "../../observe/observe-process.js";
-import type { Sections } from "../../observe/observe-sections.js";
-import { quotePath } from "../../quote.js";
-import type { ScriptCall } from "../controls.js";
-import type { SupervisorFacts } from "../supervisor.js";
+import { linesSince } from "../../../../base/files/log-lines.ts";
+import type { HostQuestion, PathStat } from "../../host.ts";
+import { logTailIn, processArguments, processIn } from "../../observe/observe-process.ts";
+import type { Sections } from "../../observe/observe-sections.ts";
+import { quotePath } from "../../quote.ts";
+import type { ScriptCall } from "../controls.ts";
+import type { SupervisorFacts } from "../supervisor.ts";
 
 export const observationScripts = (question: HostQuestion): ScriptCall[] => [
   {

@@ -1,11 +1,11 @@
 /** A member as a plain process that a run script starts. Nothing restarts it. */
 import { dirname, join } from "node:path";
-import { adviceWord } from "../../../../base/errors/advice.js";
-import type { MemberSpec } from "../../../../cluster-file/spec.js";
-import type { Supervisor } from "../supervisor.js";
-import { controls } from "./controls.js";
-import { factsIn, observationScripts } from "./observe.js";
-import { renderRunScript } from "./run-script.js";
+import { adviceWord } from "../../../../base/errors/advice.ts";
+import type { MemberSpec } from "../../../../cluster-file/spec.ts";
+import type { Supervisor } from "../supervisor.ts";
+import { controls } from "./controls.ts";
+import { factsIn, observationScripts } from "./observe.ts";
+import { renderRunScript } from "./run-script.ts";
 
 const stop = ({ paths }: MemberSpec): string => `kill $(cut -d' ' -f1 ${adviceWord(join(paths.state, "etcd.pid"))})`;
 

@@ -1,5 +1,5 @@
 /** Renders the run script of a local member, which replaces a systemd unit. Pure. */
-import { quote, quotePath } from "../../quote.js";
+import { quote, quotePath } from "../../quote.ts";
 
 export interface RunScriptValue {
   /** The executable's absolute path and its arguments, unquoted. */

@@ -1,9 +1,9 @@
 /** The scripts that move manifests. A pod stays stopped while its manifest is away, so nothing is enabled or disabled. */
 import { posix } from "node:path";
-import { invariant } from "../../../../base/errors/errors.js";
-import { quotePath } from "../../quote.js";
-import { timeoutAfter, type Controls, type Control, type ControlContext } from "../controls.js";
-import { controlPlaneArguments, etcdArguments, stoppedManifest } from "./manifests.js";
+import { invariant } from "../../../../base/errors/errors.ts";
+import { quotePath } from "../../quote.ts";
+import { timeoutAfter, type Controls, type Control, type ControlContext } from "../controls.ts";
+import { controlPlaneArguments, etcdArguments, stoppedManifest } from "./manifests.ts";
 
 const folder = "host/places/static-pod";
 

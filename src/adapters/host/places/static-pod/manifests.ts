@@ -1,6 +1,6 @@
 /** The manifests of a node, as arguments of the scripts. */
 import { posix } from "node:path";
-import { quote, quotePath } from "../../quote.js";
+import { quote, quotePath } from "../../quote.ts";
 
 /** The API server comes first. */
 export const controlPlanePrograms = ["kube-apiserver", "kube-controller-manager", "kube-scheduler"] as const;

@@ -1,16 +1,16 @@
 /** Observes a member's static pod, and the control plane beside it. Pure; accepts any output. */
-import { firstYamlIn } from "../../../../base/files/yaml.js";
-import { markerPath, type HostQuestion, type ServiceFact } from "../../host.js";
-import type { ApiServerFact, ControlPlaneFact, NodeFact } from "../../node.js";
-import { staticPodsScript } from "../../observe/observe-claims.js";
-import { logTailIn, processArguments, processIn } from "../../observe/observe-process.js";
-import { fieldsOf, type Sections } from "../../observe/observe-sections.js";
-import { quotePath } from "../../quote.js";
-import type { ScriptCall } from "../controls.js";
-import { dataAgeIn, ownersConfig } from "../in-place.js";
-import { effectsOfProbe, type LivenessProbe } from "../liveness-probe.js";
-import type { SupervisorFacts } from "../supervisor.js";
-import { controlPlaneArguments, stoppedManifest } from "./manifests.js";
+import { firstYamlIn } from "../../../../base/files/yaml.ts";
+import { markerPath, type HostQuestion, type ServiceFact } from "../../host.ts";
+import type { ApiServerFact, ControlPlaneFact, NodeFact } from "../../node.ts";
+import { staticPodsScript } from "../../observe/observe-claims.ts";
+import { logTailIn, processArguments, processIn } from "../../observe/observe-process.ts";
+import { fieldsOf, type Sections } from "../../observe/observe-sections.ts";
+import { quotePath } from "../../quote.ts";
+import type { ScriptCall } from "../controls.ts";
+import { dataAgeIn, ownersConfig } from "../in-place.ts";
+import { effectsOfProbe, type LivenessProbe } from "../liveness-probe.ts";
+import type { SupervisorFacts } from "../supervisor.ts";
+import { controlPlaneArguments, stoppedManifest } from "./manifests.ts";
 
 const folder = "host/places/static-pod";
 

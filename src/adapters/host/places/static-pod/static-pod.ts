@@ -1,11 +1,11 @@
 /** A member as a static pod under kubelet. kubeadm writes its manifest, and quorate moves it. */
 import { posix } from "node:path";
-import { adviceWord } from "../../../../base/errors/advice.js";
-import type { MemberSpec } from "../../../../cluster-file/spec.js";
-import type { Supervisor } from "../supervisor.js";
-import { controls } from "./controls.js";
-import { stoppedManifest } from "./manifests.js";
-import { factsIn, observationScripts } from "./observe.js";
+import { adviceWord } from "../../../../base/errors/advice.ts";
+import type { MemberSpec } from "../../../../cluster-file/spec.ts";
+import type { Supervisor } from "../supervisor.ts";
+import { controls } from "./controls.ts";
+import { stoppedManifest } from "./manifests.ts";
+import { factsIn, observationScripts } from "./observe.ts";
 
 function stop({ paths: { unit } }: MemberSpec): string {
   const folder = adviceWord(posix.dirname(stoppedManifest(unit)));

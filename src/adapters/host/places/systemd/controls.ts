@@ -1,8 +1,8 @@
 /** The scripts that call systemctl. */
 import { posix } from "node:path";
-import type { HostAction } from "../../host.js";
-import { quote, quotePath, quoteUnit } from "../../quote.js";
-import { timeoutAfter, type ActionOf, type Control, type ControlContext, type Controls } from "../controls.js";
+import type { HostAction } from "../../host.ts";
+import { quote, quotePath, quoteUnit } from "../../quote.ts";
+import { timeoutAfter, type ActionOf, type Control, type ControlContext, type Controls } from "../controls.ts";
 
 const folder = "host/places/systemd";
 

@@ -2,11 +2,11 @@
  * Parses how a member is started while its process or its unit is not quorate's, as after an adoption. Of the
  * variables, only those of etcd are kept: environment files may hold secrets.
  */
-import type { EtcdStart, HostQuestion, Reachable } from "../../host.js";
-import { fieldsOf, type Sections } from "../../observe/observe-sections.js";
-import { systemdIn } from "../../observe/observe-systemd.js";
-import { isCutOff } from "./environment-file.js";
-import { environmentFilesOf, onSystemd, serviceSection, specifiersOf, startedBy } from "./unit-file.js";
+import type { EtcdStart, HostQuestion, Reachable } from "../../host.ts";
+import { fieldsOf, type Sections } from "../../observe/observe-sections.ts";
+import { systemdIn } from "../../observe/observe-systemd.ts";
+import { isCutOff } from "./environment-file.ts";
+import { environmentFilesOf, onSystemd, serviceSection, specifiersOf, startedBy } from "./unit-file.ts";
 
 export function foreignStartIn(sections: Sections, { service }: HostQuestion): Pick<Reachable, "foreignStart"> {
   const running = sections.has("start-own") ? undefined : runningStart(sections);

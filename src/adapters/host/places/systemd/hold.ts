@@ -1,5 +1,5 @@
 /** Recognizes the drop-in that keeps a unit from starting during a repair. hold-files.sh has its name too. Pure. */
-import type { Sections } from "../../observe/observe-sections.js";
+import type { Sections } from "../../observe/observe-sections.ts";
 
 export const isHold = (path: string): boolean => path.endsWith(".service.d/zz-quorate-hold.conf");
 

@@ -1,14 +1,14 @@
 /** Observes a member's unit. Pure; accepts any output. */
-import type { HostQuestion, ServiceFact, StopEffect } from "../../host.js";
-import { staticPodsScript } from "../../observe/observe-claims.js";
-import { logTailIn, processArguments, processIn } from "../../observe/observe-process.js";
-import { fieldsOf, type Sections } from "../../observe/observe-sections.js";
-import { quotePath, quoteUnit } from "../../quote.js";
-import type { ScriptCall } from "../controls.js";
-import type { SupervisorFacts } from "../supervisor.js";
-import { foreignStartIn } from "./foreign-start.js";
-import { holdIn, isHold } from "./hold.js";
-import { ownStartIn } from "./own-start.js";
+import type { HostQuestion, ServiceFact, StopEffect } from "../../host.ts";
+import { staticPodsScript } from "../../observe/observe-claims.ts";
+import { logTailIn, processArguments, processIn } from "../../observe/observe-process.ts";
+import { fieldsOf, type Sections } from "../../observe/observe-sections.ts";
+import { quotePath, quoteUnit } from "../../quote.ts";
+import type { ScriptCall } from "../controls.ts";
+import type { SupervisorFacts } from "../supervisor.ts";
+import { foreignStartIn } from "./foreign-start.ts";
+import { holdIn, isHold } from "./hold.ts";
+import { ownStartIn } from "./own-start.ts";
 
 /** Static pods are observed too, since one may compete with the unit. */
 export function observationScripts(question: HostQuestion): ScriptCall[] {

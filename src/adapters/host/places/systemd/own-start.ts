@@ -1,11 +1,11 @@
 /** Parses the drop-ins of a unit, and how a process of quorate's was started. Pure; accepts any output. */
 import { posix } from "node:path";
-import { Secret } from "../../../../base/errors/secret.js";
-import type { DropIn, OwnStart, Reachable } from "../../host.js";
-import type { Sections } from "../../observe/observe-sections.js";
-import { isCutOff } from "./environment-file.js";
-import { runningStart } from "./foreign-start.js";
-import { isHold } from "./hold.js";
+import { Secret } from "../../../../base/errors/secret.ts";
+import type { DropIn, OwnStart, Reachable } from "../../host.ts";
+import type { Sections } from "../../observe/observe-sections.ts";
+import { isCutOff } from "./environment-file.ts";
+import { runningStart } from "./foreign-start.ts";
+import { isHold } from "./hold.ts";
 
 export function ownStartIn(sections: Sections): Pick<Reachable, "ownStart"> {
   const dropIns = dropInsIn(sections);

@@ -1,9 +1,9 @@
 /** The unit of a member. */
 import { dirname, join } from "node:path";
-import { everyFlag, variableOf } from "../../../../cluster-file/flags/lines.js";
-import type { Spec } from "../../../../cluster-file/spec.js";
-import type { Launch } from "../supervisor.js";
-import { renderUnit } from "./unit.js";
+import { everyFlag, variableOf } from "../../../../cluster-file/flags/lines.ts";
+import type { Spec } from "../../../../cluster-file/spec.ts";
+import type { Launch } from "../supervisor.ts";
+import { renderUnit } from "./unit.ts";
 
 export function unitText(launch: Launch): string {
   const { spec, member, argv, environment, variableFiles, bootstrapFile, bootstrapVariables } = launch;

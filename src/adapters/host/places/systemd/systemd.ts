@@ -1,11 +1,11 @@
 /** A member as a service of systemd. */
-import { adviceWord } from "../../../../base/errors/advice.js";
-import type { MemberSpec } from "../../../../cluster-file/spec.js";
-import type { Reachable } from "../../host.js";
-import type { Supervisor, UnmetNeed } from "../supervisor.js";
-import { controls } from "./controls.js";
-import { factsIn, observationScripts } from "./observe.js";
-import { unitText } from "./render.js";
+import { adviceWord } from "../../../../base/errors/advice.ts";
+import type { MemberSpec } from "../../../../cluster-file/spec.ts";
+import type { Reachable } from "../../host.ts";
+import type { Supervisor, UnmetNeed } from "../supervisor.ts";
+import { controls } from "./controls.ts";
+import { factsIn, observationScripts } from "./observe.ts";
+import { unitText } from "./render.ts";
 
 /**
  * Oldest supported systemd version, which RHEL 8 has. It is the first with the system call group @system-service, and

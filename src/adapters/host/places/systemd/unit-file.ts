@@ -1,5 +1,5 @@
 /** A systemd unit with its drop-ins → the command that it starts. Pure; see systemd.syntax(7), systemd.service(5). */
-import { environmentFileOf } from "./environment-file.js";
+import { environmentFileOf } from "./environment-file.ts";
 
 const reader: unique symbol = Symbol("the version of systemd");
 

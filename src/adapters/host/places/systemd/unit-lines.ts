@@ -1,5 +1,5 @@
 /** Single lines of a systemd unit, which drop-ins have too. Pure. */
-import { QuorateError } from "../../../../base/errors/errors.js";
+import { QuorateError } from "../../../../base/errors/errors.ts";
 
 /** The rest of a line, such as a description. @throws QuorateError E_HOST_VALUE */
 export function unitLine(text: string): string {

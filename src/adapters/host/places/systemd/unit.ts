@@ -1,6 +1,6 @@
 /** Renders the systemd unit of one member, and quotes its values. Pure; see systemd.syntax(7), systemd.service(5). */
-import { QuorateError } from "../../../../base/errors/errors.js";
-import { logCondition, unitLine } from "./unit-lines.js";
+import { QuorateError } from "../../../../base/errors/errors.ts";
+import { logCondition, unitLine } from "./unit-lines.ts";
 
 export interface UnitValue {
   readonly description: string;

@@ -1,7 +1,7 @@
 /** Backups that are overdue, damaged or out of reach. */
-import { byHand, command, quorate } from "../../../../base/errors/advice.js";
-import type { Check, Draft } from "../advice.js";
-import type { AdvisedCluster } from "../input.js";
+import { byHand, command, quorate } from "../../../../base/errors/advice.ts";
+import type { Check, Draft } from "../advice.ts";
+import type { AdvisedCluster } from "../input.ts";
 
 const source = "etcd.io/docs, op-guide/recovery";
 

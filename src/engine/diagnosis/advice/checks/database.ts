@@ -8,11 +8,11 @@ import {
   withBlank,
   withFile,
   withoutFile,
-} from "../../../../base/errors/advice.js";
-import type { ByHand, Command } from "../../../../base/errors/remedy.js";
-import { isFragmented, quotaOf } from "../../../observe/database.js";
-import { adviseIf, hasHosts, ofMembers, platformIn, setting, type Check } from "../advice.js";
-import type { AdvisedCluster, AdvisedMember } from "../input.js";
+} from "../../../../base/errors/advice.ts";
+import type { ByHand, Command } from "../../../../base/errors/remedy.ts";
+import { isFragmented, quotaOf } from "../../../observe/database.ts";
+import { adviseIf, hasHosts, ofMembers, platformIn, setting, type Check } from "../advice.ts";
+import type { AdvisedCluster, AdvisedMember } from "../input.ts";
 
 const upkeep = "etcd.io/docs, op-guide/maintenance";
 const alerts = "etcd contrib/mixin/alerts; etcd.io/docs, op-guide/maintenance";

@@ -1,8 +1,8 @@
 /** Who has access to the cluster. CIS stands for the CIS Kubernetes Benchmark, parts 1.1 and 2. */
-import { byHand, unlessKept } from "../../../../base/errors/advice.js";
-import { keeps } from "../../../../platforms/platform.js";
-import { ofMembers, platformIn, setting, type Check, type Draft } from "../advice.js";
-import type { AdvisedMember } from "../input.js";
+import { byHand, unlessKept } from "../../../../base/errors/advice.ts";
+import { keeps } from "../../../../platforms/platform.ts";
+import { ofMembers, platformIn, setting, type Check, type Draft } from "../advice.ts";
+import type { AdvisedMember } from "../input.ts";
 
 const security = "etcd.io/docs, op-guide/security";
 type Settings = NonNullable<AdvisedMember["settings"]>;

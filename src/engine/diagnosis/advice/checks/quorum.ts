@@ -1,11 +1,11 @@
 /** The number of members, and whether they serve, follow one leader and have caught up. */
-import { count } from "../../../../base/errors/count.js";
-import { byHand, joined, quorate, unlessKept, withFile, withoutFile } from "../../../../base/errors/advice.js";
-import { judgeNamed } from "../../judges/every-judge.js";
-import { quorumOf } from "../../../observe/quorum.js";
-import { adviseIf, hasHosts, ofMembers, type Check, type Draft } from "../advice.js";
-import type { AdvisedCluster, AdvisedMember } from "../input.js";
-import { highest, lagOf } from "../../../observe/observation.js";
+import { count } from "../../../../base/errors/count.ts";
+import { byHand, joined, quorate, unlessKept, withFile, withoutFile } from "../../../../base/errors/advice.ts";
+import { judgeNamed } from "../../judges/every-judge.ts";
+import { quorumOf } from "../../../observe/quorum.ts";
+import { adviseIf, hasHosts, ofMembers, type Check, type Draft } from "../advice.ts";
+import type { AdvisedCluster, AdvisedMember } from "../input.ts";
+import { highest, lagOf } from "../../../observe/observation.ts";
 
 const faq = "etcd.io/docs, faq";
 const health = "etcd.io/docs, op-guide/monitoring";

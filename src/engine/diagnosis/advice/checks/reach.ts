@@ -1,6 +1,6 @@
 /** What a connection alone does not reach. */
-import { adviseIf, hasHosts, type Check, type Draft } from "../advice.js";
-import type { AdvisedCluster, AdvisedMember } from "../input.js";
+import { adviseIf, hasHosts, type Check, type Draft } from "../advice.ts";
+import type { AdvisedCluster, AdvisedMember } from "../input.ts";
 
 const hostsNotChecked: Draft = {
   id: "hosts-not-checked",

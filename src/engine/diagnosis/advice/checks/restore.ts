@@ -1,8 +1,8 @@
 /** What would stop a restore, while there is time to change it. */
-import { keeps } from "../../../../platforms/platform.js";
-import { roomToRestore } from "../../../observe/database.js";
-import { ofMembers, platformIn, type Check, type Draft } from "../advice.js";
-import type { AdvisedMember } from "../input.js";
+import { keeps } from "../../../../platforms/platform.ts";
+import { roomToRestore } from "../../../observe/database.ts";
+import { ofMembers, platformIn, type Check, type Draft } from "../advice.ts";
+import type { AdvisedMember } from "../input.ts";
 
 export const restore: Check = (cluster) => [
   ...ofMembers(cluster, noRoom),

@@ -1,9 +1,9 @@
 /** Settings that put data at risk, that differ between members, or that the next version does not support. */
-import { gateOfFlag, readGates } from "../../../../cluster-file/flags/gates.js";
-import { compareVersions } from "../../../../base/versions/versions.js";
-import { keeps } from "../../../../platforms/platform.js";
-import { adviseIf, ofMembers, platformIn, setting, type Check, type Draft } from "../advice.js";
-import type { AdvisedCluster, AdvisedMember } from "../input.js";
+import { gateOfFlag, readGates } from "../../../../cluster-file/flags/gates.ts";
+import { compareVersions } from "../../../../base/versions/versions.ts";
+import { keeps } from "../../../../platforms/platform.ts";
+import { adviseIf, ofMembers, platformIn, setting, type Check, type Draft } from "../advice.ts";
+import type { AdvisedCluster, AdvisedMember } from "../input.ts";
 
 type Settings = NonNullable<AdvisedMember["settings"]>;
 

@@ -1,6 +1,6 @@
 /** Heartbeats, elections and clocks. */
-import { adviseIf, ofMembers, setting, type Check, type Draft } from "../advice.js";
-import type { AdvisedMember } from "../input.js";
+import { adviseIf, ofMembers, setting, type Check, type Draft } from "../advice.ts";
+import type { AdvisedMember } from "../input.ts";
 
 const tuning = "etcd.io/docs, tuning";
 const defaults = { heartbeat: 100, election: 1000 };

@@ -1,9 +1,9 @@
 /** The certificates, supervisors and files of members. */
-import { count } from "../../../../base/errors/count.js";
-import { byHand, onlyIf, quorate, unlessKept, withBlank } from "../../../../base/errors/advice.js";
-import { keeps } from "../../../../platforms/platform.js";
-import { adviseIf, ofMembers, platformIn, type Check, type Draft } from "../advice.js";
-import type { AdvisedCluster } from "../input.js";
+import { count } from "../../../../base/errors/count.ts";
+import { byHand, onlyIf, quorate, unlessKept, withBlank } from "../../../../base/errors/advice.ts";
+import { keeps } from "../../../../platforms/platform.ts";
+import { adviseIf, ofMembers, platformIn, type Check, type Draft } from "../advice.ts";
+import type { AdvisedCluster } from "../input.ts";
 
 const units = "etcd contrib/systemd; etcd server/etcdmain";
 

@@ -1,10 +1,10 @@
 /** Checks the versions that members run against the table of hazards. */
-import { byHand, etcdctl, joined, quorate, unlessKept, withFile, withoutFile } from "../../../../base/errors/advice.js";
-import { hazardsOf, type Hazard } from "../../../../base/versions/hazards.js";
-import { newestKnownLine } from "../../../../base/versions/known-versions.js";
-import { lineOf, minorsApart, oldestFirst } from "../../../../base/versions/versions.js";
-import { ofMembers, type Check, type Draft } from "../advice.js";
-import type { AdvisedCluster, AdvisedMember } from "../input.js";
+import { byHand, etcdctl, joined, quorate, unlessKept, withFile, withoutFile } from "../../../../base/errors/advice.ts";
+import { hazardsOf, type Hazard } from "../../../../base/versions/hazards.ts";
+import { newestKnownLine } from "../../../../base/versions/known-versions.ts";
+import { lineOf, minorsApart, oldestFirst } from "../../../../base/versions/versions.ts";
+import { ofMembers, type Check, type Draft } from "../advice.ts";
+import type { AdvisedCluster, AdvisedMember } from "../input.ts";
 
 /** Security floors are left out: each fault that is fixed there has its own entry. */
 const said = (hazard: Hazard): boolean => !hazard.id.startsWith("security-floor-");

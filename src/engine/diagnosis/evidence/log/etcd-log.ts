@@ -1,5 +1,5 @@
 /** Turns etcd's JSON log lines into readable text. */
-import { parseLine, withoutColours } from "./lines/parse-line.js";
+import { parseLine, withoutColours } from "./lines/parse-line.ts";
 
 /** Maximum number of lines shown; `quorate logs` prints the others. */
 const most = 5;

@@ -1,15 +1,15 @@
 /** The only list of the patterns of etcd's log. A line counts for every kind that matches it. */
-import type { LogPattern } from "./pattern.js";
-import { endingPatterns } from "./patterns/ending.js";
-import { lifePatterns } from "./patterns/life.js";
-import { loginPatterns } from "./patterns/logins.js";
-import { peersPatterns } from "./patterns/peers.js";
-import { setupPatterns } from "./patterns/setup.js";
-import { slowPatterns } from "./patterns/slow.js";
-import { spacePatterns } from "./patterns/space.js";
-import { supervisorPatterns } from "./patterns/supervisors.js";
-import { unitPatterns } from "./patterns/unit.js";
-import { namedWarnings } from "./patterns/warnings.js";
+import type { LogPattern } from "./pattern.ts";
+import { endingPatterns } from "./patterns/ending.ts";
+import { lifePatterns } from "./patterns/life.ts";
+import { loginPatterns } from "./patterns/logins.ts";
+import { peersPatterns } from "./patterns/peers.ts";
+import { setupPatterns } from "./patterns/setup.ts";
+import { slowPatterns } from "./patterns/slow.ts";
+import { spacePatterns } from "./patterns/space.ts";
+import { supervisorPatterns } from "./patterns/supervisors.ts";
+import { unitPatterns } from "./patterns/unit.ts";
+import { namedWarnings } from "./patterns/warnings.ts";
 
 export const everyPattern: readonly LogPattern[] = [
   ...lifePatterns,

@@ -1,5 +1,5 @@
 /** Hides the names of keys in a log's evidence. They are only in the field `key`: texts never have one. */
-import type { LogEvidence } from "../log-evidence.js";
+import type { LogEvidence } from "../log-evidence.ts";
 
 export function maskKeys(log: LogEvidence, mask: (key: string) => string): LogEvidence {
   const events = log.events.map((event) => {

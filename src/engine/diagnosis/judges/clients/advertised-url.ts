@@ -1,9 +1,9 @@
-import { namesText } from "../../../../base/errors/advice.js";
-import type { ListedEvidence } from "../../evidence/api-evidence.js";
-import type { ClusterEvidence } from "../../evidence/cluster-evidence.js";
-import type { Found, Judge } from "../../finding.js";
-import { listenersOf, mayHaveMappedPorts, unheardPart } from "../peers/listeners.js";
-import { placeOf } from "../peers/roster.js";
+import { namesText } from "../../../../base/errors/advice.ts";
+import type { ListedEvidence } from "../../evidence/api-evidence.ts";
+import type { ClusterEvidence } from "../../evidence/cluster-evidence.ts";
+import type { Found, Judge } from "../../finding.ts";
+import { listenersOf, mayHaveMappedPorts, unheardPart } from "../peers/listeners.ts";
+import { placeOf } from "../peers/roster.ts";
 
 const isLocal = (url: string | undefined): boolean =>
   /^(127\.[\d.]+|localhost|::1?|0\.0\.0\.0)$/.test(placeOf(url)?.host ?? "");

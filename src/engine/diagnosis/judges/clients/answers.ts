@@ -1,5 +1,5 @@
-import type { StatusEvidence } from "../../evidence/api-evidence.js";
-import type { ClusterEvidence } from "../../evidence/cluster-evidence.js";
+import type { StatusEvidence } from "../../evidence/api-evidence.ts";
+import type { ClusterEvidence } from "../../evidence/cluster-evidence.ts";
 
 /** The names of the members whose answers are such. */
 export const answering = ({ members }: ClusterEvidence, isSuch: (status: StatusEvidence) => boolean): string[] =>

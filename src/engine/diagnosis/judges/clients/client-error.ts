@@ -1,8 +1,8 @@
 /** The log is that of a client of etcd. Its errors show a cause only now and then; etcd's own log shows more. */
-import { byHand, command, etcdctl, withBlank } from "../../../../base/errors/advice.js";
-import type { Remedy } from "../../../../base/errors/remedy.js";
-import type { ClientErrorKind } from "../../evidence/log-evidence.js";
-import type { Found, Judge } from "../../finding.js";
+import { byHand, command, etcdctl, withBlank } from "../../../../base/errors/advice.ts";
+import type { Remedy } from "../../../../base/errors/remedy.ts";
+import type { ClientErrorKind } from "../../evidence/log-evidence.ts";
+import type { Found, Judge } from "../../finding.ts";
 
 interface Meaning {
   readonly what: string;

@@ -1,6 +1,6 @@
-import { namesText, onlyIf } from "../../../../base/errors/advice.js";
-import type { Judge } from "../../finding.js";
-import { answering } from "./answers.js";
+import { namesText, onlyIf } from "../../../../base/errors/advice.ts";
+import type { Judge } from "../../finding.ts";
+import { answering } from "./answers.ts";
 
 export const gatewayOff: Judge = {
   id: "gateway-off",

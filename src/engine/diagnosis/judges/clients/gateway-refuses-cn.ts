@@ -1,7 +1,7 @@
-import { byHand } from "../../../../base/errors/advice.js";
-import { hasRepairs } from "../../evidence/access.js";
-import type { Judge } from "../../finding.js";
-import { answering } from "./answers.js";
+import { byHand } from "../../../../base/errors/advice.ts";
+import { hasRepairs } from "../../evidence/access.ts";
+import type { Judge } from "../../finding.ts";
+import { answering } from "./answers.ts";
 
 /** Where quorate has chosen the certificate itself, it says nothing about any client's. */
 export const gatewayRefusesCn: Judge = {

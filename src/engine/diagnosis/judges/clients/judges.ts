@@ -1,13 +1,13 @@
-import type { Judge } from "../../finding.js";
-import { tokenOfOtherKey, tokenRefused } from "../peers/warned.js";
-import { advertisedUrl } from "./advertised-url.js";
-import { clientError } from "./client-error.js";
-import { gatewayRefusesCn } from "./gateway-refuses-cn.js";
-import { gatewayOff } from "./gateway-off.js";
-import { clientCutOff, clientOutdated } from "./listed-clients.js";
-import { requestTooLarge } from "./request-too-large.js";
-import { revisionCompacted } from "./revision-compacted.js";
-import { v2Off } from "./v2-off.js";
+import type { Judge } from "../../finding.ts";
+import { tokenOfOtherKey, tokenRefused } from "../peers/warned.ts";
+import { advertisedUrl } from "./advertised-url.ts";
+import { clientError } from "./client-error.ts";
+import { gatewayRefusesCn } from "./gateway-refuses-cn.ts";
+import { gatewayOff } from "./gateway-off.ts";
+import { clientCutOff, clientOutdated } from "./listed-clients.ts";
+import { requestTooLarge } from "./request-too-large.ts";
+import { revisionCompacted } from "./revision-compacted.ts";
+import { v2Off } from "./v2-off.ts";
 
 export const clientsJudges: readonly Judge[] = [
   clientCutOff,

@@ -1,8 +1,8 @@
 /** What `status` says of the clients that the cluster file lists. These findings name no member, and have no repair. */
-import { byHand } from "../../../../base/errors/advice.js";
-import type { ClusterEvidence, ListedClientEvidence } from "../../evidence/cluster-evidence.js";
-import type { Found, Judge } from "../../finding.js";
-import { isLed } from "../of-observed.js";
+import { byHand } from "../../../../base/errors/advice.ts";
+import type { ClusterEvidence, ListedClientEvidence } from "../../evidence/cluster-evidence.ts";
+import type { Found, Judge } from "../../finding.ts";
+import { isLed } from "../of-observed.ts";
 
 const isCutOff = ({ code }: ListedClientEvidence): boolean => code === "E_CLIENT_CUT_OFF";
 

@@ -1,10 +1,10 @@
-import { count } from "../../../../base/errors/count.js";
-import { byHand, onlyIf } from "../../../../base/errors/advice.js";
-import { size } from "../../../../base/files/size-text.js";
-import type { MemberEvidence } from "../../evidence/cluster-evidence.js";
-import type { Judge } from "../../finding.js";
-import { eventsOfLastRun, linesIn } from "../log-events.js";
-import { latestValue } from "../metrics.js";
+import { count } from "../../../../base/errors/count.ts";
+import { byHand, onlyIf } from "../../../../base/errors/advice.ts";
+import { size } from "../../../../base/files/size-text.ts";
+import type { MemberEvidence } from "../../evidence/cluster-evidence.ts";
+import type { Judge } from "../../finding.ts";
+import { eventsOfLastRun, linesIn } from "../log-events.ts";
+import { latestValue } from "../metrics.ts";
 
 const defaultLimit = 1.5 * 2 ** 20;
 /** etcd warns of a higher limit. */

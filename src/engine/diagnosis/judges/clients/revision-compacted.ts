@@ -1,9 +1,9 @@
-import { byHand } from "../../../../base/errors/advice.js";
-import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.js";
-import type { Judge } from "../../finding.js";
-import { platformOf } from "../../site-of.js";
-import { linesIn, ongoingEvents } from "../log-events.js";
-import { increase, latestValue } from "../metrics.js";
+import { byHand } from "../../../../base/errors/advice.ts";
+import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.ts";
+import type { Judge } from "../../finding.ts";
+import { platformOf } from "../../site-of.ts";
+import { linesIn, ongoingEvents } from "../log-events.ts";
+import { increase, latestValue } from "../metrics.ts";
 
 /** etcd neither logs nor counts a watch that it cancels. It counts the reads with which such a client tries again. */
 export const revisionCompacted: Judge = {

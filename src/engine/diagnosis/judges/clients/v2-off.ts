@@ -1,6 +1,6 @@
-import { byHand } from "../../../../base/errors/advice.js";
-import type { Judge } from "../../finding.js";
-import { answering } from "./answers.js";
+import { byHand } from "../../../../base/errors/advice.ts";
+import type { Judge } from "../../finding.ts";
+import { answering } from "./answers.ts";
 
 /**
  * etcd keeps no trace of a request that it answers with 404. The only sign of such a client is that nobody has ever

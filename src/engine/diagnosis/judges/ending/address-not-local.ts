@@ -1,12 +1,12 @@
-import { byHand, command, onlyIf } from "../../../../base/errors/advice.js";
-import type { Remedy } from "../../../../base/errors/remedy.js";
-import { votersIn } from "../../members/list-in-evidence.js";
-import { installedOf } from "../of-observed.js";
-import { restoresForNewList, withNewMemberList } from "../setup/new-member-list.js";
-import { idleHostOf, startAgain } from "./cleared.js";
-import type { Ended, Ending, Reason } from "./ending.js";
-import { foundersOf, othersOf } from "./others.js";
-import { platformOf } from "../../site-of.js";
+import { byHand, command, onlyIf } from "../../../../base/errors/advice.ts";
+import type { Remedy } from "../../../../base/errors/remedy.ts";
+import { votersIn } from "../../members/list-in-evidence.ts";
+import { installedOf } from "../of-observed.ts";
+import { restoresForNewList, withNewMemberList } from "../setup/new-member-list.ts";
+import { idleHostOf, startAgain } from "./cleared.ts";
+import type { Ended, Ending, Reason } from "./ending.ts";
+import { foundersOf, othersOf } from "./others.ts";
+import { platformOf } from "../../site-of.ts";
 
 const forGood = "its address has changed for good";
 

@@ -1,6 +1,6 @@
-import { byHand, etcdctl, namesText, onlyIf } from "../../../../base/errors/advice.js";
-import type { Found, Judge } from "../../finding.js";
-import { eventsOfLastRun, isExcerptOf, spanOf } from "../log-events.js";
+import { byHand, etcdctl, namesText, onlyIf } from "../../../../base/errors/advice.ts";
+import type { Found, Judge } from "../../finding.ts";
+import { eventsOfLastRun, isExcerptOf, spanOf } from "../log-events.ts";
 
 /**
  * A member that starts is behind its peers as a rule. Where they have skipped writes, they never reach its revision, and

@@ -1,15 +1,15 @@
 /** The loss of every copy is the headline, whatever each member does about its own. */
-import { byHand, onlyIf, quorate } from "../../../../base/errors/advice.js";
-import type { MemberState } from "../../../triage/wreck.js";
-import { hasRepairs } from "../../evidence/access.js";
-import type { MemberEvidence } from "../../evidence/cluster-evidence.js";
-import type { Judge } from "../../finding.js";
-import { memberNamed } from "../../loss.js";
-import { advisedRepair, hasServed } from "../../members/advised-repair.js";
-import { triageOf, wreckIn } from "../../members/wreck-in-evidence.js";
-import { isEmpty } from "../copies.js";
-import { isLed, namesIn } from "../of-observed.js";
-import { unlessUnmounted } from "./replace-data.js";
+import { byHand, onlyIf, quorate } from "../../../../base/errors/advice.ts";
+import type { MemberState } from "../../../triage/wreck.ts";
+import { hasRepairs } from "../../evidence/access.ts";
+import type { MemberEvidence } from "../../evidence/cluster-evidence.ts";
+import type { Judge } from "../../finding.ts";
+import { memberNamed } from "../../loss.ts";
+import { advisedRepair, hasServed } from "../../members/advised-repair.ts";
+import { triageOf, wreckIn } from "../../members/wreck-in-evidence.ts";
+import { isEmpty } from "../copies.ts";
+import { isLed, namesIn } from "../of-observed.ts";
+import { unlessUnmounted } from "./replace-data.ts";
 
 export const allDataLost: Judge = {
   id: "all-data-lost",

@@ -1,7 +1,7 @@
 /** What a member's log shows of a start without data. */
-import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.js";
-import type { LogEvent } from "../../evidence/log-evidence.js";
-import { eventsOf, eventsOfLastRun, isOngoing, lastEvent } from "../log-events.js";
+import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.ts";
+import type { LogEvent } from "../../evidence/log-evidence.ts";
+import { eventsOf, eventsOfLastRun, isOngoing, lastEvent } from "../log-events.ts";
 
 /** A member that joins begins without data too, but does not found a cluster, whose first term with a leader is 2. */
 export function newBeginning(member: MemberEvidence): LogEvent | undefined {

@@ -1,4 +1,4 @@
-import type { Ending } from "./ending.js";
+import type { Ending } from "./ending.ts";
 
 export const binaryTooOld: Ending = {
   id: "binary-too-old",

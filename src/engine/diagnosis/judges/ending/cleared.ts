@@ -1,10 +1,10 @@
 /** A log tells why the last start failed. The host can show that this obstacle has been removed since. */
-import { onlyIf } from "../../../../base/errors/advice.js";
-import type { Remedy } from "../../../../base/errors/remedy.js";
-import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.js";
-import type { ReachedHost } from "../../evidence/host-evidence.js";
-import { platformOf } from "../../site-of.js";
-import { isAbsent } from "./runs.js";
+import { onlyIf } from "../../../../base/errors/advice.ts";
+import type { Remedy } from "../../../../base/errors/remedy.ts";
+import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.ts";
+import type { ReachedHost } from "../../evidence/host-evidence.ts";
+import { platformOf } from "../../site-of.ts";
+import { isAbsent } from "./runs.ts";
 
 /** The host of a member that does not run, unless a container has ports, addresses and mounts of its own. */
 export function idleHostOf(evidence: ClusterEvidence, member: MemberEvidence): ReachedHost | undefined {

@@ -1,13 +1,13 @@
-import { byHand, command, namesText, onlyIf, quorate, withBlank } from "../../../../base/errors/advice.js";
-import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.js";
-import type { LogEvent } from "../../evidence/log-evidence.js";
-import type { Found, Judge } from "../../finding.js";
-import { lossOfMember, notNeeded, saveKeys } from "../../loss.js";
-import { isEmpty } from "../copies.js";
-import { ongoingEvents, spanOf } from "../log-events.js";
-import { replaceData } from "./replace-data.js";
-import { newBeginning } from "./beginnings.js";
-import { hasRepairs } from "../../evidence/access.js";
+import { byHand, command, namesText, onlyIf, quorate, withBlank } from "../../../../base/errors/advice.ts";
+import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.ts";
+import type { LogEvent } from "../../evidence/log-evidence.ts";
+import type { Found, Judge } from "../../finding.ts";
+import { lossOfMember, notNeeded, saveKeys } from "../../loss.ts";
+import { isEmpty } from "../copies.ts";
+import { ongoingEvents, spanOf } from "../log-events.ts";
+import { replaceData } from "./replace-data.ts";
+import { newBeginning } from "./beginnings.ts";
+import { hasRepairs } from "../../evidence/access.ts";
 
 const absence = ["peer-down", "voter-never-started", "peer-port-refused"];
 

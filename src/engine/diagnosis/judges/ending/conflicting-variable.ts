@@ -1,8 +1,8 @@
 /** A flag such as `--data-dir="${ETCD_DATA_DIR}"` would be empty without its variable, so there the flag has to go. */
-import { byHand, joined, onlyIf, otherwise } from "../../../../base/errors/advice.js";
-import type { Remedy } from "../../../../base/errors/remedy.js";
-import { everyFlag, variableOf } from "../../../../cluster-file/flags/lines.js";
-import type { Ended, Ending } from "./ending.js";
+import { byHand, joined, onlyIf, otherwise } from "../../../../base/errors/advice.ts";
+import type { Remedy } from "../../../../base/errors/remedy.ts";
+import { everyFlag, variableOf } from "../../../../cluster-file/flags/lines.ts";
+import type { Ended, Ending } from "./ending.ts";
 
 export const conflictingVariable: Ending = {
   id: "conflicting-variable",

@@ -1,6 +1,6 @@
-import type { Ending } from "./ending.js";
-import { replaceData } from "./replace-data.js";
-import { whatIsLeft } from "./salvage.js";
+import type { Ending } from "./ending.ts";
+import { replaceData } from "./replace-data.ts";
+import { whatIsLeft } from "./salvage.ts";
 
 export const damagedDatabase: Ending = {
   id: "damaged-database",

@@ -1,15 +1,15 @@
-import { byHand, namesText, quorate } from "../../../../base/errors/advice.js";
-import { hasRepairs } from "../../evidence/access.js";
-import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.js";
-import type { HashComparison } from "../../../observe/hashes.js";
-import type { Found, Judge } from "../../finding.js";
-import { advisedRepair } from "../../members/advised-repair.js";
-import { hashesIn, isWitness } from "../../members/hashes-in.js";
-import { wreckIn } from "../../members/wreck-in-evidence.js";
-import { isFollowedBy, lastEvent, ongoingEvents } from "../log-events.js";
-import { namesIn } from "../of-observed.js";
-import { findingsOf, outageOf, type Ending } from "./ending.js";
-import { replaceData } from "./replace-data.js";
+import { byHand, namesText, quorate } from "../../../../base/errors/advice.ts";
+import { hasRepairs } from "../../evidence/access.ts";
+import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.ts";
+import type { HashComparison } from "../../../observe/hashes.ts";
+import type { Found, Judge } from "../../finding.ts";
+import { advisedRepair } from "../../members/advised-repair.ts";
+import { hashesIn, isWitness } from "../../members/hashes-in.ts";
+import { wreckIn } from "../../members/wreck-in-evidence.ts";
+import { isFollowedBy, lastEvent, ongoingEvents } from "../log-events.ts";
+import { namesIn } from "../of-observed.ts";
+import { findingsOf, outageOf, type Ending } from "./ending.ts";
+import { replaceData } from "./replace-data.ts";
 
 export const inconsistentAtStart: Ending = {
   id: "data-inconsistent",

@@ -1,17 +1,17 @@
-import { namesText } from "../../../../base/errors/advice.js";
-import type { Remedy } from "../../../../base/errors/remedy.js";
-import { isSuccessorOf } from "../../../../cluster-file/replaced-member.js";
-import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.js";
-import type { Judge } from "../../finding.js";
-import { advisedRepair, hasServed } from "../../members/advised-repair.js";
-import { wreckIn } from "../../members/wreck-in-evidence.js";
-import { eventsOf } from "../log-events.js";
-import { asFound, installedOf, lacksData, namesIn, silentMembers, type Sighting } from "../of-observed.js";
-import { findingsOf, type Ending } from "./ending.js";
-import { wasKilledForMemory } from "./out-of-memory.js";
-import { replaceData, unlessUnmounted } from "./replace-data.js";
-import { lastingEnd } from "./runs.js";
-import { hasRepairs } from "../../evidence/access.js";
+import { namesText } from "../../../../base/errors/advice.ts";
+import type { Remedy } from "../../../../base/errors/remedy.ts";
+import { isSuccessorOf } from "../../../../cluster-file/replaced-member.ts";
+import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.ts";
+import type { Judge } from "../../finding.ts";
+import { advisedRepair, hasServed } from "../../members/advised-repair.ts";
+import { wreckIn } from "../../members/wreck-in-evidence.ts";
+import { eventsOf } from "../log-events.ts";
+import { asFound, installedOf, lacksData, namesIn, silentMembers, type Sighting } from "../of-observed.ts";
+import { findingsOf, type Ending } from "./ending.ts";
+import { wasKilledForMemory } from "./out-of-memory.ts";
+import { replaceData, unlessUnmounted } from "./replace-data.ts";
+import { lastingEnd } from "./runs.ts";
+import { hasRepairs } from "../../evidence/access.ts";
 
 /** With a cluster file, the member marker tells that. */
 const hasServedFromNothing = (member: MemberEvidence): boolean =>

@@ -1,10 +1,10 @@
-import { byHand, onlyIf } from "../../../../base/errors/advice.js";
-import type { MemberEvidence } from "../../evidence/cluster-evidence.js";
-import type { Judge } from "../../finding.js";
-import { eventsOfLastRun, isFollowedBy, spanOf } from "../log-events.js";
-import { fatalKinds } from "../../evidence/log/patterns/ending.js";
-import { outageOf, startOf } from "./ending.js";
-import { isAbsent, isServing, progressKinds } from "./runs.js";
+import { byHand, onlyIf } from "../../../../base/errors/advice.ts";
+import type { MemberEvidence } from "../../evidence/cluster-evidence.ts";
+import type { Judge } from "../../finding.ts";
+import { eventsOfLastRun, isFollowedBy, spanOf } from "../log-events.ts";
+import { fatalKinds } from "../../evidence/log/patterns/ending.ts";
+import { outageOf, startOf } from "./ending.ts";
+import { isAbsent, isServing, progressKinds } from "./runs.ts";
 
 export const databaseLocked: Judge = {
   id: "database-locked",

@@ -1,13 +1,13 @@
 /** What the causes have in common for which etcd ends: each is shown by its last lines, or by its files. */
-import type { Remedy } from "../../../../base/errors/remedy.js";
-import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.js";
-import type { LogEvent } from "../../evidence/log-evidence.js";
-import type { Finding, Found, Judge } from "../../finding.js";
-import { platformOf } from "../../site-of.js";
-import { eventsOf, lastEvent, spanOf } from "../log-events.js";
-import { isOver, isServing, lastingEnd } from "./runs.js";
-import { othersOf } from "./others.js";
-import { inThePresent } from "./present.js";
+import type { Remedy } from "../../../../base/errors/remedy.ts";
+import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.ts";
+import type { LogEvent } from "../../evidence/log-evidence.ts";
+import type { Finding, Found, Judge } from "../../finding.ts";
+import { platformOf } from "../../site-of.ts";
+import { eventsOf, lastEvent, spanOf } from "../log-events.ts";
+import { isOver, isServing, lastingEnd } from "./runs.ts";
+import { othersOf } from "./others.ts";
+import { inThePresent } from "./present.ts";
 
 export interface Ended {
   readonly evidence: ClusterEvidence;

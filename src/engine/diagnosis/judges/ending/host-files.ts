@@ -1,12 +1,12 @@
 /** etcd ends because of a file, a directory or the disk, and not because of what they contain. */
-import { byHand, command, onlyIf } from "../../../../base/errors/advice.js";
-import type { Remedy } from "../../../../base/errors/remedy.js";
-import type { MemberEvidence } from "../../evidence/cluster-evidence.js";
-import { dataDirOf } from "../../site-of.js";
-import { idleHostOf, startAgain } from "./cleared.js";
-import type { Ended, Ending, Reason } from "./ending.js";
-import { replaceData, unlessUnmounted } from "./replace-data.js";
-import { diskThatIs, waysAround } from "../space/sick-disks.js";
+import { byHand, command, onlyIf } from "../../../../base/errors/advice.ts";
+import type { Remedy } from "../../../../base/errors/remedy.ts";
+import type { MemberEvidence } from "../../evidence/cluster-evidence.ts";
+import { dataDirOf } from "../../site-of.ts";
+import { idleHostOf, startAgain } from "./cleared.ts";
+import type { Ended, Ending, Reason } from "./ending.ts";
+import { replaceData, unlessUnmounted } from "./replace-data.ts";
+import { diskThatIs, waysAround } from "../space/sick-disks.ts";
 
 function roleOf(path: string): string {
   if (/\.key$|key\.pem$/.test(path)) return "the key ";

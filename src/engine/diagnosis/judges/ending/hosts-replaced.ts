@@ -1,11 +1,11 @@
 /** New hosts show nothing of the cluster that they replace. Only the operator knows whether a backup is that cluster's. */
-import { namesText, onlyIf } from "../../../../base/errors/advice.js";
-import { known, line, say } from "../../../../platforms/words.js";
-import type { Judge } from "../../finding.js";
-import { nameEveryHost } from "../../members/advised-repair.js";
-import { ofEmptyStart, ofLoss, ofPeers } from "../../members/after-loss.js";
-import { hasPlaceIn } from "../../members/state-in-evidence.js";
-import { statesIn, type Seated } from "../../members/wreck-in-evidence.js";
+import { namesText, onlyIf } from "../../../../base/errors/advice.ts";
+import { known, line, say } from "../../../../platforms/words.ts";
+import type { Judge } from "../../finding.ts";
+import { nameEveryHost } from "../../members/advised-repair.ts";
+import { ofEmptyStart, ofLoss, ofPeers } from "../../members/after-loss.ts";
+import { hasPlaceIn } from "../../members/state-in-evidence.ts";
+import { statesIn, type Seated } from "../../members/wreck-in-evidence.ts";
 
 const consequences = [...ofEmptyStart, ...ofPeers, ...ofLoss, "voter-never-started", "peer-down", "started-empty"];
 

@@ -1,7 +1,7 @@
 /** The value of --initial-cluster with which a member can join. */
-import type { Remedy } from "../../../../base/errors/remedy.js";
-import type { Ended } from "./ending.js";
-import { initialMembers } from "../../../../cluster-file/flags/initial-cluster.js";
+import type { Remedy } from "../../../../base/errors/remedy.ts";
+import type { Ended } from "./ending.ts";
+import { initialMembers } from "../../../../cluster-file/flags/initial-cluster.ts";
 
 /** Its error has the member list, in which a member that has never started has no name. */
 export function listedSetting({ member, event }: Ended): Remedy | undefined {

@@ -1,6 +1,6 @@
-import type { Remedy } from "../../../../base/errors/remedy.js";
-import type { Ending } from "./ending.js";
-import { aboutUnknownFlag } from "./unknown-flag.js";
+import type { Remedy } from "../../../../base/errors/remedy.ts";
+import type { Ending } from "./ending.ts";
+import { aboutUnknownFlag } from "./unknown-flag.ts";
 
 export const invalidFlag: Ending = {
   id: "invalid-flag",

@@ -1,15 +1,15 @@
 /** A new member does not find its cluster, or k3s or Bitnami's scripts do not let it in. */
-import { byHand } from "../../../../base/errors/advice.js";
-import { flagsOf } from "../../../../cluster-file/flags/lines.js";
-import type { LogEvent } from "../../evidence/log-evidence.js";
-import type { Reason } from "../../evidence/log/patterns/peer-failure.js";
-import type { Found, Judge } from "../../finding.js";
-import { platformOf } from "../../site-of.js";
-import { eventsOf, eventsOfLastRun, isFollowedBy, lastEvent } from "../log-events.js";
-import { correctDomain } from "../peers/cluster-domain.js";
-import { findingsOf, judgeOf, outageOf, startOf, type Ending } from "./ending.js";
-import { replaceData } from "./replace-data.js";
-import { lastingEnd } from "./runs.js";
+import { byHand } from "../../../../base/errors/advice.ts";
+import { flagsOf } from "../../../../cluster-file/flags/lines.ts";
+import type { LogEvent } from "../../evidence/log-evidence.ts";
+import type { Reason } from "../../evidence/log/patterns/peer-failure.ts";
+import type { Found, Judge } from "../../finding.ts";
+import { platformOf } from "../../site-of.ts";
+import { eventsOf, eventsOfLastRun, isFollowedBy, lastEvent } from "../log-events.ts";
+import { correctDomain } from "../peers/cluster-domain.ts";
+import { findingsOf, judgeOf, outageOf, startOf, type Ending } from "./ending.ts";
+import { replaceData } from "./replace-data.ts";
+import { lastingEnd } from "./runs.ts";
 
 const obstacles: Partial<Record<Reason, string>> = {
   refused: "no etcd listens at their peer URLs",

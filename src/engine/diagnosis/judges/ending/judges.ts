@@ -1,17 +1,17 @@
-import type { Judge } from "../../finding.js";
-import { tooManyFiles } from "../peers/warned.js";
-import { addressNotLocal } from "./address-not-local.js";
-import { aheadOfPeers } from "./ahead-of-peers.js";
-import { allDataLost } from "./all-data-lost.js";
-import { binaryTooOld } from "./binary-too-old.js";
-import { clusterIdMismatch } from "./cluster-id-mismatch.js";
-import { conflictingVariable } from "./conflicting-variable.js";
-import { damagedDatabase } from "./damaged-database.js";
-import { damagedLog } from "./damaged-log.js";
-import { dataInconsistent, inconsistentAtStart } from "./data-inconsistent.js";
-import { dataMissing, dataMissingJudge } from "./data-missing.js";
-import { databaseLocked } from "./database-locked.js";
-import { judgeOf, type Ending } from "./ending.js";
+import type { Judge } from "../../finding.ts";
+import { tooManyFiles } from "../peers/warned.ts";
+import { addressNotLocal } from "./address-not-local.ts";
+import { aheadOfPeers } from "./ahead-of-peers.ts";
+import { allDataLost } from "./all-data-lost.ts";
+import { binaryTooOld } from "./binary-too-old.ts";
+import { clusterIdMismatch } from "./cluster-id-mismatch.ts";
+import { conflictingVariable } from "./conflicting-variable.ts";
+import { damagedDatabase } from "./damaged-database.ts";
+import { damagedLog } from "./damaged-log.ts";
+import { dataInconsistent, inconsistentAtStart } from "./data-inconsistent.ts";
+import { dataMissing, dataMissingJudge } from "./data-missing.ts";
+import { databaseLocked } from "./database-locked.ts";
+import { judgeOf, type Ending } from "./ending.ts";
 import {
   dataDeleted,
   dataDirectoryUnfit,
@@ -19,9 +19,9 @@ import {
   fileMissing,
   fileSystemUnfit,
   unusableCertificate,
-} from "./host-files.js";
-import { hostsReplaced } from "./hosts-replaced.js";
-import { invalidFlag } from "./invalid-flag.js";
+} from "./host-files.ts";
+import { hostsReplaced } from "./hosts-replaced.ts";
+import { invalidFlag } from "./invalid-flag.ts";
 import {
   bitnamiNotListed,
   bitnamiUnanswered,
@@ -31,17 +31,17 @@ import {
   k3sRefuses,
   leaseLost,
   nameUnresolved,
-} from "./joining.js";
-import { logContradicted } from "./log-contradicted.js";
-import { lostEntries } from "./lost-entries.js";
-import { memberCountUnequal } from "./member-count-unequal.js";
-import { memberRemoved } from "./member-removed.js";
-import { oldDatabase } from "./old-database.js";
-import { killedForMemory, outOfMemory } from "./out-of-memory.js";
-import { peerUrlMismatch } from "./peer-url-mismatch.js";
-import { permissionDenied } from "./permission-denied.js";
-import { portTaken, portTakenJudge } from "./port-taken.js";
-import { handlerPanic, processExited, startTimeout } from "./process-exited.js";
+} from "./joining.ts";
+import { logContradicted } from "./log-contradicted.ts";
+import { lostEntries } from "./lost-entries.ts";
+import { memberCountUnequal } from "./member-count-unequal.ts";
+import { memberRemoved } from "./member-removed.ts";
+import { oldDatabase } from "./old-database.ts";
+import { killedForMemory, outOfMemory } from "./out-of-memory.ts";
+import { peerUrlMismatch } from "./peer-url-mismatch.ts";
+import { permissionDenied } from "./permission-denied.ts";
+import { portTaken, portTakenJudge } from "./port-taken.ts";
+import { handlerPanic, processExited, startTimeout } from "./process-exited.ts";
 import {
   knownBug,
   learnerRefused,
@@ -49,17 +49,17 @@ import {
   storageVersionUnknown,
   tooManyLearners,
   wrongArchitecture,
-} from "./program.js";
-import { selinuxDenied } from "./selinux-denied.js";
-import { spaceAlarm } from "./space-alarm.js";
-import { startedEmpty } from "./started-empty.js";
-import { stoppedBySignal } from "./stopped-by-signal.js";
-import { unitBroken } from "./unit-broken.js";
-import { v2Content } from "./v2-content.js";
-import { variableUnset } from "./variable-unset.js";
-import { waitsForQuorum } from "./waits-for-quorum.js";
-import { walIsMountPoint } from "./wal-is-mount-point.js";
-import { memberUnknown } from "./member-unknown.js";
+} from "./program.ts";
+import { selinuxDenied } from "./selinux-denied.ts";
+import { spaceAlarm } from "./space-alarm.ts";
+import { startedEmpty } from "./started-empty.ts";
+import { stoppedBySignal } from "./stopped-by-signal.ts";
+import { unitBroken } from "./unit-broken.ts";
+import { v2Content } from "./v2-content.ts";
+import { variableUnset } from "./variable-unset.ts";
+import { waitsForQuorum } from "./waits-for-quorum.ts";
+import { walIsMountPoint } from "./wal-is-mount-point.ts";
+import { memberUnknown } from "./member-unknown.ts";
 
 /** Those that need no judge of their own. */
 const plainEndings: readonly Ending[] = [

@@ -1,5 +1,5 @@
-import type { Ending } from "./ending.js";
-import { replaceData } from "./replace-data.js";
+import type { Ending } from "./ending.ts";
+import { replaceData } from "./replace-data.ts";
 
 export const logContradicted: Ending = {
   id: "log-contradicted",

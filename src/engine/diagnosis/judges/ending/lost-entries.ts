@@ -1,5 +1,5 @@
-import type { Ending } from "./ending.js";
-import { replaceData, unlessUnmounted } from "./replace-data.js";
+import type { Ending } from "./ending.ts";
+import { replaceData, unlessUnmounted } from "./replace-data.ts";
 
 export const lostEntries: Ending = {
   id: "lost-entries",

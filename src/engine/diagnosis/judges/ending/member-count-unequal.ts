@@ -1,7 +1,7 @@
-import { byHand } from "../../../../base/errors/advice.js";
-import type { Remedy } from "../../../../base/errors/remedy.js";
-import type { Ending } from "./ending.js";
-import { listedSetting, listedSigns } from "./initial-cluster.js";
+import { byHand } from "../../../../base/errors/advice.ts";
+import type { Remedy } from "../../../../base/errors/remedy.ts";
+import type { Ending } from "./ending.ts";
+import { listedSetting, listedSigns } from "./initial-cluster.ts";
 
 export const memberCountUnequal: Ending = {
   id: "member-count-unequal",

@@ -1,11 +1,11 @@
-import { onlyIf } from "../../../../base/errors/advice.js";
-import type { Remedy } from "../../../../base/errors/remedy.js";
-import { advisedRepair } from "../../members/advised-repair.js";
-import { triageOf } from "../../members/wreck-in-evidence.js";
-import type { Ended, Ending } from "./ending.js";
-import { hasRepairs } from "../../evidence/access.js";
-import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.js";
-import { ledMembers } from "./others.js";
+import { onlyIf } from "../../../../base/errors/advice.ts";
+import type { Remedy } from "../../../../base/errors/remedy.ts";
+import { advisedRepair } from "../../members/advised-repair.ts";
+import { triageOf } from "../../members/wreck-in-evidence.ts";
+import type { Ended, Ending } from "./ending.ts";
+import { hasRepairs } from "../../evidence/access.ts";
+import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.ts";
+import { ledMembers } from "./others.ts";
 
 export const memberRemoved: Ending = {
   id: "member-removed",

@@ -1,6 +1,6 @@
-import { byHand, command, onlyIf, quorate, withBlank } from "../../../../base/errors/advice.js";
-import { hasRepairs } from "../../evidence/access.js";
-import type { Ending } from "./ending.js";
+import { byHand, command, onlyIf, quorate, withBlank } from "../../../../base/errors/advice.ts";
+import { hasRepairs } from "../../evidence/access.ts";
+import type { Ending } from "./ending.ts";
 
 /** etcdctl 3.4 leaves the old members in the database, from which etcd 3.6 reads its member list. */
 export const memberUnknown: Ending = {

@@ -1,16 +1,16 @@
 /** What a member can expect of the others. */
-import type { TriagedMember } from "../../../triage/wreck.js";
-import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.js";
-import { judgeCopies } from "../../../copies/judge-copies.js";
-import { isUnreached } from "../../../observe/observation.js";
-import { quorumOf } from "../../../observe/quorum.js";
-import { copyOf } from "../../copies-in.js";
-import { areAllKnown, votersIn } from "../../members/list-in-evidence.js";
-import { statesIn } from "../../members/wreck-in-evidence.js";
-import { eventsOf, isFollowedBy, lastEvent } from "../log-events.js";
-import { newBeginning } from "./beginnings.js";
-import { rosterOf } from "../peers/roster.js";
-import { initialMembers } from "../../../../cluster-file/flags/initial-cluster.js";
+import type { TriagedMember } from "../../../triage/wreck.ts";
+import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.ts";
+import { judgeCopies } from "../../../copies/judge-copies.ts";
+import { isUnreached } from "../../../observe/observation.ts";
+import { quorumOf } from "../../../observe/quorum.ts";
+import { copyOf } from "../../copies-in.ts";
+import { areAllKnown, votersIn } from "../../members/list-in-evidence.ts";
+import { statesIn } from "../../members/wreck-in-evidence.ts";
+import { eventsOf, isFollowedBy, lastEvent } from "../log-events.ts";
+import { newBeginning } from "./beginnings.ts";
+import { rosterOf } from "../peers/roster.ts";
+import { initialMembers } from "../../../../cluster-file/flags/initial-cluster.ts";
 
 /** none: it is the only voter, or all have lost their data. no-quorum: they have none now, or are too few for one. */
 export type Others = "quorum" | "no-quorum" | "none" | "unknown";

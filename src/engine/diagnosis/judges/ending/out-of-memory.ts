@@ -1,14 +1,14 @@
-import { onlyIf } from "../../../../base/errors/advice.js";
-import type { Remedy } from "../../../../base/errors/remedy.js";
-import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.js";
-import type { TimedLine } from "../../evidence/host-evidence.js";
-import type { LogEvent } from "../../evidence/log-evidence.js";
-import { fatalKinds } from "../../evidence/log/patterns/ending.js";
-import type { Found, Judge } from "../../finding.js";
-import { ageMs, eventsOf, eventsOfLastRun, isFollowedBy, lastEvent, secondsIn, spanOf } from "../log-events.js";
-import { sinceLastLeader } from "../peers/member-state.js";
-import { findingsOf, outageOf, shortened, startOf, type Ending, type Reason } from "./ending.js";
-import { isServing, lastingEnd } from "./runs.js";
+import { onlyIf } from "../../../../base/errors/advice.ts";
+import type { Remedy } from "../../../../base/errors/remedy.ts";
+import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.ts";
+import type { TimedLine } from "../../evidence/host-evidence.ts";
+import type { LogEvent } from "../../evidence/log-evidence.ts";
+import { fatalKinds } from "../../evidence/log/patterns/ending.ts";
+import type { Found, Judge } from "../../finding.ts";
+import { ageMs, eventsOf, eventsOfLastRun, isFollowedBy, lastEvent, secondsIn, spanOf } from "../log-events.ts";
+import { sinceLastLeader } from "../peers/member-state.ts";
+import { findingsOf, outageOf, shortened, startOf, type Ending, type Reason } from "./ending.ts";
+import { isServing, lastingEnd } from "./runs.ts";
 
 /** A member that was killed twice in this time is not expected to stay up. */
 const loopMs = 600_000;

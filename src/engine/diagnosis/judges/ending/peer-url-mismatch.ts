@@ -1,7 +1,7 @@
-import { byHand, onlyIf } from "../../../../base/errors/advice.js";
-import type { Ended, Ending, Reason } from "./ending.js";
-import { listedSetting, listedSigns } from "./initial-cluster.js";
-import { initialMembers } from "../../../../cluster-file/flags/initial-cluster.js";
+import { byHand, onlyIf } from "../../../../base/errors/advice.ts";
+import type { Ended, Ending, Reason } from "./ending.ts";
+import { listedSetting, listedSigns } from "./initial-cluster.ts";
+import { initialMembers } from "../../../../cluster-file/flags/initial-cluster.ts";
 
 /** etcd takes all entries with one name for the URLs of one member, and names those that this one does not advertise. */
 const isNameShared = ({ member }: Ended, missing: string): boolean =>

@@ -1,8 +1,8 @@
-import { byHand, command } from "../../../../base/errors/advice.js";
-import type { Remedy } from "../../../../base/errors/remedy.js";
-import type { ServiceEvidence } from "../../evidence/installation-evidence.js";
-import { dataDirOf } from "../../site-of.js";
-import type { Ended, Ending, Reason } from "./ending.js";
+import { byHand, command } from "../../../../base/errors/advice.ts";
+import type { Remedy } from "../../../../base/errors/remedy.ts";
+import type { ServiceEvidence } from "../../evidence/installation-evidence.ts";
+import { dataDirOf } from "../../site-of.ts";
+import type { Ended, Ending, Reason } from "./ending.ts";
 
 const isIn = (folder: string, path: string): boolean => path === folder || path.startsWith(`${folder}/`);
 

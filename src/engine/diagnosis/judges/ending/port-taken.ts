@@ -1,14 +1,14 @@
-import { byHand, onlyIf } from "../../../../base/errors/advice.js";
-import type { Remedy } from "../../../../base/errors/remedy.js";
-import { isAnyAddress } from "../../../../cluster-file/any-address.js";
-import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.js";
-import type { ListenerEvidence } from "../../evidence/host-evidence.js";
-import type { Found, Judge } from "../../finding.js";
-import { showListener, showSockets } from "../host-commands.js";
-import { placeOf } from "../peers/roster.js";
-import { idleHostOf, isGivenUp, startAgain } from "./cleared.js";
-import { findingsOf, judgeOf, outageOf, startOf, type Ended, type Ending, type Reason } from "./ending.js";
-import { isServing } from "./runs.js";
+import { byHand, onlyIf } from "../../../../base/errors/advice.ts";
+import type { Remedy } from "../../../../base/errors/remedy.ts";
+import { isAnyAddress } from "../../../../cluster-file/any-address.ts";
+import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.ts";
+import type { ListenerEvidence } from "../../evidence/host-evidence.ts";
+import type { Found, Judge } from "../../finding.ts";
+import { showListener, showSockets } from "../host-commands.ts";
+import { placeOf } from "../peers/roster.ts";
+import { idleHostOf, isGivenUp, startAgain } from "./cleared.ts";
+import { findingsOf, judgeOf, outageOf, startOf, type Ended, type Ending, type Reason } from "./ending.ts";
+import { isServing } from "./runs.ts";
 
 /** From here on, Linux gives ports to outgoing connections. */
 const firstEphemeralPort = 32_768;

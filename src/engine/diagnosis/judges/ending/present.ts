@@ -2,12 +2,12 @@
  * A line tells why the last start failed. Whether that still holds is for the present state to show: it stays certain
  * only while the supervisor retries, or the host still shows its cause.
  */
-import { byHand } from "../../../../base/errors/advice.js";
-import type { MemberEvidence } from "../../evidence/cluster-evidence.js";
-import { eventsOfLastRun } from "../log-events.js";
-import { isGivenUp, startAgain } from "./cleared.js";
-import type { Ended, Ending, Reason } from "./ending.js";
-import { isAbsent } from "./runs.js";
+import { byHand } from "../../../../base/errors/advice.ts";
+import type { MemberEvidence } from "../../evidence/cluster-evidence.ts";
+import { eventsOfLastRun } from "../log-events.ts";
+import { isGivenUp, startAgain } from "./cleared.ts";
+import type { Ended, Ending, Reason } from "./ending.ts";
+import { isAbsent } from "./runs.ts";
 
 /** A process may write to its files for a moment after its last line. */
 const closingMs = 1_000;

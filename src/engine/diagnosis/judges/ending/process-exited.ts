@@ -1,13 +1,13 @@
 /** The process has ended for a reason that has no judge of its own. Its last words are then the answer. */
-import { byHand, onlyIf } from "../../../../base/errors/advice.js";
-import type { Remedy } from "../../../../base/errors/remedy.js";
-import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.js";
-import type { LogEvent } from "../../evidence/log-evidence.js";
-import { fatalKinds } from "../../evidence/log/patterns/ending.js";
-import type { Found, Judge } from "../../finding.js";
-import { eventsOf, eventsOfLastRun, lastEvent, spanOf } from "../log-events.js";
-import { outageOf, shortened, startOf } from "./ending.js";
-import { failureAfterStop, hasRecovered, isServing, lastingEnd } from "./runs.js";
+import { byHand, onlyIf } from "../../../../base/errors/advice.ts";
+import type { Remedy } from "../../../../base/errors/remedy.ts";
+import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.ts";
+import type { LogEvent } from "../../evidence/log-evidence.ts";
+import { fatalKinds } from "../../evidence/log/patterns/ending.ts";
+import type { Found, Judge } from "../../finding.ts";
+import { eventsOf, eventsOfLastRun, lastEvent, spanOf } from "../log-events.ts";
+import { outageOf, shortened, startOf } from "./ending.ts";
+import { failureAfterStop, hasRecovered, isServing, lastingEnd } from "./runs.ts";
 
 export const processExited: Judge = {
   id: "process-exited",

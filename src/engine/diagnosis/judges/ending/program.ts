@@ -1,11 +1,11 @@
 /** The program itself does not run on this host, or has a bug. */
-import { byHand, command, onlyIf, otherwise } from "../../../../base/errors/advice.js";
-import type { Remedy } from "../../../../base/errors/remedy.js";
-import { known, line } from "../../../../platforms/words.js";
-import type { Judge } from "../../finding.js";
-import { eventsOfLastRun, goesOn, spanOf } from "../log-events.js";
-import type { Ending, Reason } from "./ending.js";
-import { alsoIf, salvage } from "./salvage.js";
+import { byHand, command, onlyIf, otherwise } from "../../../../base/errors/advice.ts";
+import type { Remedy } from "../../../../base/errors/remedy.ts";
+import { known, line } from "../../../../platforms/words.ts";
+import type { Judge } from "../../finding.ts";
+import { eventsOfLastRun, goesOn, spanOf } from "../log-events.ts";
+import type { Ending, Reason } from "./ending.ts";
+import { alsoIf, salvage } from "./salvage.ts";
 
 export const wrongArchitecture: Ending = {
   id: "wrong-architecture",

@@ -1,13 +1,13 @@
 /** How a member gets sound data again: from the others, or else from what is left of its own. */
-import { byHand, onlyIf, otherwise } from "../../../../base/errors/advice.js";
-import type { Remedy } from "../../../../base/errors/remedy.js";
-import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.js";
-import { advisedRepair } from "../../members/advised-repair.js";
-import { rosterOf } from "../peers/roster.js";
-import { roomFirst } from "../space/disk-full.js";
-import { foundersOf, isBeyondQuorum, othersOf, survivorIn } from "./others.js";
-import { alsoIf, salvage } from "./salvage.js";
-import { hasRepairs } from "../../evidence/access.js";
+import { byHand, onlyIf, otherwise } from "../../../../base/errors/advice.ts";
+import type { Remedy } from "../../../../base/errors/remedy.ts";
+import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.ts";
+import { advisedRepair } from "../../members/advised-repair.ts";
+import { rosterOf } from "../peers/roster.ts";
+import { roomFirst } from "../space/disk-full.ts";
+import { foundersOf, isBeyondQuorum, othersOf, survivorIn } from "./others.ts";
+import { alsoIf, salvage } from "./salvage.ts";
+import { hasRepairs } from "../../evidence/access.ts";
 
 export interface Replacing {
   /** The member's, where only the line with which it ended has it. */

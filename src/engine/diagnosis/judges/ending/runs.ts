@@ -1,8 +1,8 @@
 /** Whether what ended a member's process still keeps it from serving. */
-import type { MemberEvidence } from "../../evidence/cluster-evidence.js";
-import type { LogEvent } from "../../evidence/log-evidence.js";
-import { fatalKinds } from "../../evidence/log/patterns/ending.js";
-import { eventsOf, isFollowedBy, lastEvent, lastRun } from "../log-events.js";
+import type { MemberEvidence } from "../../evidence/cluster-evidence.ts";
+import type { LogEvent } from "../../evidence/log-evidence.ts";
+import { fatalKinds } from "../../evidence/log/patterns/ending.ts";
+import { eventsOf, isFollowedBy, lastEvent, lastRun } from "../log-events.ts";
 
 export const isAbsent = ({ host }: MemberEvidence): boolean =>
   host?.state === "reached" && host.process.state === "absent";

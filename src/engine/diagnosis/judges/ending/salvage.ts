@@ -1,11 +1,11 @@
 /** What can be saved of a member's own data, without a cluster file and without other members. */
-import { byHand, command, onlyIf, otherwise } from "../../../../base/errors/advice.js";
-import type { Remedy } from "../../../../base/errors/remedy.js";
-import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.js";
-import type { FilesEvidence } from "../../evidence/data-evidence.js";
-import { dataDirOf, platformOf } from "../../site-of.js";
-import { isRebuiltFromWal } from "../copies.js";
-import { lastingEnd } from "./runs.js";
+import { byHand, command, onlyIf, otherwise } from "../../../../base/errors/advice.ts";
+import type { Remedy } from "../../../../base/errors/remedy.ts";
+import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.ts";
+import type { FilesEvidence } from "../../evidence/data-evidence.ts";
+import { dataDirOf, platformOf } from "../../site-of.ts";
+import { isRebuiltFromWal } from "../copies.ts";
+import { lastingEnd } from "./runs.ts";
 
 export function salvage(evidence: ClusterEvidence, member: MemberEvidence): Remedy[] {
   const folder = dataDirOf(member)?.replace(/(?<=.)\/+$/, "");

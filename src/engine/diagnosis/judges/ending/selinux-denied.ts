@@ -1,13 +1,13 @@
 /** SELinux refuses with the same error as a wrong mode, so only its own log tells the two apart. */
-import { byHand, command } from "../../../../base/errors/advice.js";
-import type { MemberEvidence } from "../../evidence/cluster-evidence.js";
-import type { TimedLine } from "../../evidence/host-evidence.js";
-import type { LogEvent } from "../../evidence/log-evidence.js";
-import { isDenialOfEtcd } from "../../evidence/log/patterns/supervisors.js";
-import type { Found, Judge } from "../../finding.js";
-import { eventsOf, lastEvent, spanOf } from "../log-events.js";
-import { outageOf, startOf } from "./ending.js";
-import { hasRecovered, isServing, lastingEnd } from "./runs.js";
+import { byHand, command } from "../../../../base/errors/advice.ts";
+import type { MemberEvidence } from "../../evidence/cluster-evidence.ts";
+import type { TimedLine } from "../../evidence/host-evidence.ts";
+import type { LogEvent } from "../../evidence/log-evidence.ts";
+import { isDenialOfEtcd } from "../../evidence/log/patterns/supervisors.ts";
+import type { Found, Judge } from "../../finding.ts";
+import { eventsOf, lastEvent, spanOf } from "../log-events.ts";
+import { outageOf, startOf } from "./ending.ts";
+import { hasRecovered, isServing, lastingEnd } from "./runs.ts";
 
 /** The denial and the error that it causes come together, but the kernel's times are converted. */
 const togetherMs = 60_000;

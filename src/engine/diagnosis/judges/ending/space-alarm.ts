@@ -1,6 +1,6 @@
-import { byHand, command, onlyIf } from "../../../../base/errors/advice.js";
-import { size } from "../../../../base/files/size-text.js";
-import type { Judge } from "../../finding.js";
+import { byHand, command, onlyIf } from "../../../../base/errors/advice.ts";
+import { size } from "../../../../base/files/size-text.ts";
+import type { Judge } from "../../finding.ts";
 
 /** The judges of space say why the database is full, but need a member that answers. */
 export const spaceAlarm: Judge = {

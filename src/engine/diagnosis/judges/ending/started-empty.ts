@@ -1,14 +1,14 @@
-import { byHand, namesText, onlyIf, otherwise, quorate } from "../../../../base/errors/advice.js";
-import type { Remedy } from "../../../../base/errors/remedy.js";
-import { compareLineage, reasonText } from "../../../../data/lineage/compare.js";
-import { hasRepairs } from "../../evidence/access.js";
-import type { ClusterEvidence } from "../../evidence/cluster-evidence.js";
-import type { Found, Judge } from "../../finding.js";
-import { advisedRepair } from "../../members/advised-repair.js";
-import { triageOf } from "../../members/wreck-in-evidence.js";
-import { dataDirOf } from "../../site-of.js";
-import { ageMs, spanOf } from "../log-events.js";
-import { newBeginning, restartedEmpty } from "./beginnings.js";
+import { byHand, namesText, onlyIf, otherwise, quorate } from "../../../../base/errors/advice.ts";
+import type { Remedy } from "../../../../base/errors/remedy.ts";
+import { compareLineage, reasonText } from "../../../../data/lineage/compare.ts";
+import { hasRepairs } from "../../evidence/access.ts";
+import type { ClusterEvidence } from "../../evidence/cluster-evidence.ts";
+import type { Found, Judge } from "../../finding.ts";
+import { advisedRepair } from "../../members/advised-repair.ts";
+import { triageOf } from "../../members/wreck-in-evidence.ts";
+import { dataDirOf } from "../../site-of.ts";
+import { ageMs, spanOf } from "../log-events.ts";
+import { newBeginning, restartedEmpty } from "./beginnings.ts";
 
 /** After this time, the new data is what clients rely on. */
 const dayMs = 86_400_000;

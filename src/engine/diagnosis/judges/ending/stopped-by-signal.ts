@@ -1,14 +1,14 @@
-import { byHand } from "../../../../base/errors/advice.js";
-import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.js";
-import type { Found, Judge } from "../../finding.js";
-import { votersIn } from "../../members/list-in-evidence.js";
-import { lastResort } from "../leader/absent.js";
-import { eventsOf, lastEvent, lastRun, spanOf } from "../log-events.js";
-import { wasCutOff } from "../peers/member-state.js";
-import { outageOf, startOf } from "./ending.js";
-import { othersOf } from "./others.js";
-import { crashLoops, failureAfterStop, isServing, lastingEnd } from "./runs.js";
-import { hasRepairs } from "../../evidence/access.js";
+import { byHand } from "../../../../base/errors/advice.ts";
+import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.ts";
+import type { Found, Judge } from "../../finding.ts";
+import { votersIn } from "../../members/list-in-evidence.ts";
+import { lastResort } from "../leader/absent.ts";
+import { eventsOf, lastEvent, lastRun, spanOf } from "../log-events.ts";
+import { wasCutOff } from "../peers/member-state.ts";
+import { outageOf, startOf } from "./ending.ts";
+import { othersOf } from "./others.ts";
+import { crashLoops, failureAfterStop, isServing, lastingEnd } from "./runs.ts";
+import { hasRepairs } from "../../evidence/access.ts";
 
 /** So many stops within an hour are no maintenance. */
 const fewestInLoop = 3;

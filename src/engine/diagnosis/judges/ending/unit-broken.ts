@@ -1,12 +1,12 @@
 /** systemd refuses the member's unit, or reads it in another way than its author meant. */
-import { byHand, command, onlyIf } from "../../../../base/errors/advice.js";
-import type { MemberEvidence } from "../../evidence/cluster-evidence.js";
-import type { LogEvent } from "../../evidence/log-evidence.js";
-import type { UnitFault } from "../../evidence/log/patterns/unit.js";
-import type { Found, Judge } from "../../finding.js";
-import { eventsOf, isFollowedBy, spanOf } from "../log-events.js";
-import { outageOf, shortened, startOf } from "./ending.js";
-import { hasRecovered, isServing, lastingEnd } from "./runs.js";
+import { byHand, command, onlyIf } from "../../../../base/errors/advice.ts";
+import type { MemberEvidence } from "../../evidence/cluster-evidence.ts";
+import type { LogEvent } from "../../evidence/log-evidence.ts";
+import type { UnitFault } from "../../evidence/log/patterns/unit.ts";
+import type { Found, Judge } from "../../finding.ts";
+import { eventsOf, isFollowedBy, spanOf } from "../log-events.ts";
+import { outageOf, shortened, startOf } from "./ending.ts";
+import { hasRecovered, isServing, lastingEnd } from "./runs.ts";
 
 /** The earlier ones tell more. */
 const faults: Readonly<Record<UnitFault, readonly [what: string, remedy: string]>> = {

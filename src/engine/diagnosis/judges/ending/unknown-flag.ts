@@ -1,9 +1,9 @@
 /** What the table of flags says about one that an etcd does not have. It exits before it logs its version. */
-import { namesText } from "../../../../base/errors/advice.js";
-import { gateOfFlag } from "../../../../cluster-file/flags/gates.js";
-import { everyFlag, linesWith } from "../../../../cluster-file/flags/lines.js";
-import { replacedFlagOf } from "../../../../cluster-file/flags/renamed.js";
-import { nearest } from "../../../../cluster-file/text/nearest.js";
+import { namesText } from "../../../../base/errors/advice.ts";
+import { gateOfFlag } from "../../../../cluster-file/flags/gates.ts";
+import { everyFlag, linesWith } from "../../../../cluster-file/flags/lines.ts";
+import { replacedFlagOf } from "../../../../cluster-file/flags/renamed.ts";
+import { nearest } from "../../../../cluster-file/text/nearest.ts";
 
 /** @returns a line of evidence; none for a word that is like no flag */
 export function aboutUnknownFlag(flag: string): string[] {

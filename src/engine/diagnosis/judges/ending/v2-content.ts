@@ -1,9 +1,9 @@
-import { byHand, command, withBlank } from "../../../../base/errors/advice.js";
-import type { Ending } from "./ending.js";
-import type { Command } from "../../../../base/errors/remedy.js";
-import { known, line } from "../../../../platforms/words.js";
-import type { MemberEvidence } from "../../evidence/cluster-evidence.js";
-import { dataDirOf } from "../../site-of.js";
+import { byHand, command, withBlank } from "../../../../base/errors/advice.ts";
+import type { Ending } from "./ending.ts";
+import type { Command } from "../../../../base/errors/remedy.ts";
+import { known, line } from "../../../../platforms/words.ts";
+import type { MemberEvidence } from "../../evidence/cluster-evidence.ts";
+import { dataDirOf } from "../../site-of.ts";
 
 const listV2Keys: Command = withBlank(command("env", "ETCDCTL_API=2", "etcdctl", "--endpoints", "URL", "ls", "-r"));
 

@@ -1,12 +1,12 @@
 /** The member's settings refer to a variable that only the shell of their author had. */
-import { byHand, namesText } from "../../../../base/errors/advice.js";
-import type { MemberEvidence } from "../../evidence/cluster-evidence.js";
-import type { LogEvent } from "../../evidence/log-evidence.js";
-import { variablesIn } from "../../evidence/log/patterns/unit.js";
-import type { Found, Judge } from "../../finding.js";
-import { eventsOfLastRun, lastEvent, lastRun, spanOf } from "../log-events.js";
-import { outageOf, shortened, startOf } from "./ending.js";
-import { hasRecovered, isServing, lastingEnd } from "./runs.js";
+import { byHand, namesText } from "../../../../base/errors/advice.ts";
+import type { MemberEvidence } from "../../evidence/cluster-evidence.ts";
+import type { LogEvent } from "../../evidence/log-evidence.ts";
+import { variablesIn } from "../../evidence/log/patterns/unit.ts";
+import type { Found, Judge } from "../../finding.ts";
+import { eventsOfLastRun, lastEvent, lastRun, spanOf } from "../log-events.ts";
+import { outageOf, shortened, startOf } from "./ending.ts";
+import { hasRecovered, isServing, lastingEnd } from "./runs.ts";
 
 interface Sign extends Pick<Found, "what" | "certainty" | "test"> {
   readonly event: LogEvent;

@@ -1,8 +1,8 @@
-import { byHand, namesText, onlyIf, otherwise } from "../../../../base/errors/advice.js";
-import type { Remedy } from "../../../../base/errors/remedy.js";
-import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.js";
-import type { LogEvent } from "../../evidence/log-evidence.js";
-import type { Found, Judge } from "../../finding.js";
+import { byHand, namesText, onlyIf, otherwise } from "../../../../base/errors/advice.ts";
+import type { Remedy } from "../../../../base/errors/remedy.ts";
+import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.ts";
+import type { LogEvent } from "../../evidence/log-evidence.ts";
+import type { Found, Judge } from "../../finding.ts";
 import {
   ageMs,
   eventsOf,
@@ -15,12 +15,12 @@ import {
   ongoingEvents,
   secondsIn,
   spanOf,
-} from "../log-events.js";
-import { votersIn } from "../../members/list-in-evidence.js";
-import { runs, sinceLastLeader } from "../peers/member-state.js";
-import { rosterOf } from "../peers/roster.js";
-import { isAbsent, isServing, lastingEnd } from "./runs.js";
-import { isLed, namesIn } from "../of-observed.js";
+} from "../log-events.ts";
+import { votersIn } from "../../members/list-in-evidence.ts";
+import { runs, sinceLastLeader } from "../peers/member-state.ts";
+import { rosterOf } from "../peers/roster.ts";
+import { isAbsent, isServing, lastingEnd } from "./runs.ts";
+import { isLed, namesIn } from "../of-observed.ts";
 
 /** Such a member is a victim, so nobody is blamed. */
 export const waitsForQuorum: Judge = {

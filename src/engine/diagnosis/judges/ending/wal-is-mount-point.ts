@@ -1,5 +1,5 @@
-import { byHand } from "../../../../base/errors/advice.js";
-import type { Ending } from "./ending.js";
+import { byHand } from "../../../../base/errors/advice.ts";
+import type { Ending } from "./ending.ts";
 
 /** etcd prepares its first WAL beside the directory, and renames it. It uses one that exists wherever that lies. */
 export const walIsMountPoint: Ending = {

@@ -1,14 +1,14 @@
 /** The voters that take no part in the cluster. */
-import { failureCodes } from "../../../../adapters/etcd/cluster.js";
-import { byHand, onlyIf, quorate } from "../../../../base/errors/advice.js";
-import type { Remedy } from "../../../../base/errors/remedy.js";
-import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.js";
-import { survivorIn } from "../ending/others.js";
-import { isSshFailure } from "../of-access.js";
-import { lastingEnd } from "../ending/runs.js";
-import { isLinked, lastingLinks, linkLine } from "../peers/failed-links.js";
-import { hasLeader, runs } from "../peers/member-state.js";
-import { namesOf, rosterOf, type Peer } from "../peers/roster.js";
+import { failureCodes } from "../../../../adapters/etcd/cluster.ts";
+import { byHand, onlyIf, quorate } from "../../../../base/errors/advice.ts";
+import type { Remedy } from "../../../../base/errors/remedy.ts";
+import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.ts";
+import { survivorIn } from "../ending/others.ts";
+import { isSshFailure } from "../of-access.ts";
+import { lastingEnd } from "../ending/runs.ts";
+import { isLinked, lastingLinks, linkLine } from "../peers/failed-links.ts";
+import { hasLeader, runs } from "../peers/member-state.ts";
+import { namesOf, rosterOf, type Peer } from "../peers/roster.ts";
 
 export interface Absent {
   readonly peer: Peer;

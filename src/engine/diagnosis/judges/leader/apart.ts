@@ -1,12 +1,12 @@
 /** Members that run and are not connected, where no log and no host says why. */
-import { namesText } from "../../../../base/errors/advice.js";
-import type { ClusterEvidence } from "../../evidence/cluster-evidence.js";
-import { errorsOf, type Reason } from "../../evidence/log/patterns/peer-failure.js";
-import type { Found } from "../../finding.js";
-import { isLinked, lastingLinks } from "../peers/failed-links.js";
-import { hasLeader } from "../peers/member-state.js";
-import { outageOf } from "../peers/outage.js";
-import { namesOf, rosterOf, type Peer } from "../peers/roster.js";
+import { namesText } from "../../../../base/errors/advice.ts";
+import type { ClusterEvidence } from "../../evidence/cluster-evidence.ts";
+import { errorsOf, type Reason } from "../../evidence/log/patterns/peer-failure.ts";
+import type { Found } from "../../finding.ts";
+import { isLinked, lastingLinks } from "../peers/failed-links.ts";
+import { hasLeader } from "../peers/member-state.ts";
+import { outageOf } from "../peers/outage.ts";
+import { namesOf, rosterOf, type Peer } from "../peers/roster.ts";
 
 const reportsLinks = ({ seen: { api } }: Peer): boolean => api?.state === "serving" && api.connectedTo !== undefined;
 

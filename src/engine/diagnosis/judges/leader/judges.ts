@@ -1,14 +1,14 @@
-import type { Judge } from "../../finding.js";
-import { handshakesRejected, peerHangsUp, schemeMismatch } from "../peers/handshakes.js";
-import { keyUsage } from "../tls/key-usage.js";
-import { memberListsDiffer, removedMemberCalls } from "../peers/warned.js";
-import { learnerAbsent } from "./learner-absent.js";
-import { learnerNotPromoted } from "./learner-not-promoted.js";
-import { peerDown } from "./peer-down.js";
-import { peerPortRefused } from "./peer-port-refused.js";
-import { peerUnreachable } from "./peer-unreachable.js";
-import { quorumLost } from "./quorum-lost.js";
-import { voterNeverStarted } from "./voter-never-started.js";
+import type { Judge } from "../../finding.ts";
+import { handshakesRejected, peerHangsUp, schemeMismatch } from "../peers/handshakes.ts";
+import { keyUsage } from "../tls/key-usage.ts";
+import { memberListsDiffer, removedMemberCalls } from "../peers/warned.ts";
+import { learnerAbsent } from "./learner-absent.ts";
+import { learnerNotPromoted } from "./learner-not-promoted.ts";
+import { peerDown } from "./peer-down.ts";
+import { peerPortRefused } from "./peer-port-refused.ts";
+import { peerUnreachable } from "./peer-unreachable.ts";
+import { quorumLost } from "./quorum-lost.ts";
+import { voterNeverStarted } from "./voter-never-started.ts";
 
 export const leaderJudges: readonly Judge[] = [
   keyUsage,

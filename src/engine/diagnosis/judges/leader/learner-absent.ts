@@ -1,11 +1,11 @@
-import { onlyIf } from "../../../../base/errors/advice.js";
-import type { ClusterEvidence } from "../../evidence/cluster-evidence.js";
-import type { Found, Judge } from "../../finding.js";
-import { eventsOf } from "../log-events.js";
-import { lastingLinks, linkLine } from "../peers/failed-links.js";
-import { rosterOf, type Peer } from "../peers/roster.js";
-import { hasFiles } from "./absent.js";
-import { ifItRuns } from "./not-joined.js";
+import { onlyIf } from "../../../../base/errors/advice.ts";
+import type { ClusterEvidence } from "../../evidence/cluster-evidence.ts";
+import type { Found, Judge } from "../../finding.ts";
+import { eventsOf } from "../log-events.ts";
+import { lastingLinks, linkLine } from "../peers/failed-links.ts";
+import { rosterOf, type Peer } from "../peers/roster.ts";
+import { hasFiles } from "./absent.ts";
+import { ifItRuns } from "./not-joined.ts";
 
 export const learnerAbsent: Judge = {
   id: "learner-absent",

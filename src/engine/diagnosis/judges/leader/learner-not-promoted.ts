@@ -1,5 +1,5 @@
-import type { Access } from "../../evidence/cluster-evidence.js";
-import { givenMembers, isLed, judgeBySight } from "../of-observed.js";
+import type { Access } from "../../evidence/cluster-evidence.ts";
+import { givenMembers, isLed, judgeBySight } from "../of-observed.ts";
 
 /**
  * A cluster file and a workload, which has no flags for etcdctl, name only voters. Behind endpoints, a learner may be

@@ -1,7 +1,7 @@
 /** A member that has never joined may run all the same, and a start does not help it then. */
-import { byHand } from "../../../../base/errors/advice.js";
-import type { Found } from "../../finding.js";
-import type { Peer } from "../peers/roster.js";
+import { byHand } from "../../../../base/errors/advice.ts";
+import type { Found } from "../../finding.ts";
+import type { Peer } from "../peers/roster.ts";
 
 /** @returns the parts of a finding that differ when something answers at the member's peer URL */
 export function ifItRuns({ name, url = "its peer URL", seen }: Pick<Peer, "name" | "url" | "seen">): Partial<Found> {

@@ -1,9 +1,9 @@
 /** The quorum depends on voters that are down, and that the cluster file no longer has. `up` cannot replace them. */
-import { byHand, namesText, onlyIf, quorate } from "../../../../base/errors/advice.js";
-import type { Remedy } from "../../../../base/errors/remedy.js";
-import { quorumOf } from "../../../observe/quorum.js";
-import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.js";
-import { isLed, isSilent, namesIn } from "../of-observed.js";
+import { byHand, namesText, onlyIf, quorate } from "../../../../base/errors/advice.ts";
+import type { Remedy } from "../../../../base/errors/remedy.ts";
+import { quorumOf } from "../../../observe/quorum.ts";
+import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.ts";
+import { isLed, isSilent, namesIn } from "../of-observed.ts";
 
 export interface LostOutsideFile {
   /** The members of the file that wait to be added. */

@@ -1,11 +1,11 @@
-import { byHand, namesText, onlyIf } from "../../../../base/errors/advice.js";
-import type { Judge } from "../../finding.js";
-import { lastingLinks } from "../peers/failed-links.js";
-import { hasLeader } from "../peers/member-state.js";
-import { outageOf } from "../peers/outage.js";
-import { namesOf } from "../peers/roster.js";
-import { absentVoters, hasFiles, isExamined } from "./absent.js";
-import { isQuorumLost } from "./votes.js";
+import { byHand, namesText, onlyIf } from "../../../../base/errors/advice.ts";
+import type { Judge } from "../../finding.ts";
+import { lastingLinks } from "../peers/failed-links.ts";
+import { hasLeader } from "../peers/member-state.ts";
+import { outageOf } from "../peers/outage.ts";
+import { namesOf } from "../peers/roster.ts";
+import { absentVoters, hasFiles, isExamined } from "./absent.ts";
+import { isQuorumLost } from "./votes.ts";
 
 /** Only where nothing was read of the member itself: then the others are all that can tell. */
 export const peerDown: Judge = {

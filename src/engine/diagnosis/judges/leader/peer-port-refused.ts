@@ -1,14 +1,14 @@
-import { byHand, namesText } from "../../../../base/errors/advice.js";
-import type { ClusterEvidence } from "../../evidence/cluster-evidence.js";
-import type { Judge } from "../../finding.js";
-import { lastingLinks, linkLine, type FailedLink } from "../peers/failed-links.js";
-import { listenAsListed, listenersOf, mayHaveMappedPorts, unheardPart } from "../peers/listeners.js";
-import { runs } from "../peers/member-state.js";
-import { lackOfQuorum, outageOf, restartOf } from "../peers/outage.js";
-import { namesOf, placeOf, type Peer } from "../peers/roster.js";
-import { apart } from "./apart.js";
-import { showListener } from "../host-commands.js";
-import type { Remedy } from "../../../../base/errors/remedy.js";
+import { byHand, namesText } from "../../../../base/errors/advice.ts";
+import type { ClusterEvidence } from "../../evidence/cluster-evidence.ts";
+import type { Judge } from "../../finding.ts";
+import { lastingLinks, linkLine, type FailedLink } from "../peers/failed-links.ts";
+import { listenAsListed, listenersOf, mayHaveMappedPorts, unheardPart } from "../peers/listeners.ts";
+import { runs } from "../peers/member-state.ts";
+import { lackOfQuorum, outageOf, restartOf } from "../peers/outage.ts";
+import { namesOf, placeOf, type Peer } from "../peers/roster.ts";
+import { apart } from "./apart.ts";
+import { showListener } from "../host-commands.ts";
+import type { Remedy } from "../../../../base/errors/remedy.ts";
 
 const check = (url?: string): Remedy =>
   byHand`make listen-peer-urls cover the peer URL in the member list, and let no firewall reject it: ${showListener(placeOf(url)?.port)} shows what listens`;

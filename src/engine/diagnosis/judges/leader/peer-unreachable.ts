@@ -1,13 +1,13 @@
 /** Dials that do not arrive at a peer that runs. */
-import { byHand, namesText } from "../../../../base/errors/advice.js";
-import type { Judge } from "../../finding.js";
-import { installedOf } from "../of-observed.js";
-import { lastingLinks, linkLine, oddOneOut, type FailedLink } from "../peers/failed-links.js";
-import { runs } from "../peers/member-state.js";
-import { lackOfQuorum, outageOf } from "../peers/outage.js";
-import { namesOf, placeOf } from "../peers/roster.js";
-import { apart } from "./apart.js";
-import { dialPeer } from "../host-commands.js";
+import { byHand, namesText } from "../../../../base/errors/advice.ts";
+import type { Judge } from "../../finding.ts";
+import { installedOf } from "../of-observed.ts";
+import { lastingLinks, linkLine, oddOneOut, type FailedLink } from "../peers/failed-links.ts";
+import { runs } from "../peers/member-state.ts";
+import { lackOfQuorum, outageOf } from "../peers/outage.ts";
+import { namesOf, placeOf } from "../peers/roster.ts";
+import { apart } from "./apart.ts";
+import { dialPeer } from "../host-commands.ts";
 
 export const peerUnreachable: Judge = {
   id: "peer-unreachable",

@@ -1,11 +1,11 @@
 /** Dials that end at an HTTP proxy instead of the peer. */
-import { byHand, restarting } from "../../../../base/errors/advice.js";
-import type { ClusterEvidence } from "../../evidence/cluster-evidence.js";
-import type { Found, Judge } from "../../finding.js";
-import { installedOf, judgeBySight } from "../of-observed.js";
-import { lastingLinks, linkLine } from "../peers/failed-links.js";
-import { lackOfQuorum, outageOf } from "../peers/outage.js";
-import { namesOf } from "../peers/roster.js";
+import { byHand, restarting } from "../../../../base/errors/advice.ts";
+import type { ClusterEvidence } from "../../evidence/cluster-evidence.ts";
+import type { Found, Judge } from "../../finding.ts";
+import { installedOf, judgeBySight } from "../of-observed.ts";
+import { lastingLinks, linkLine } from "../peers/failed-links.ts";
+import { lackOfQuorum, outageOf } from "../peers/outage.ts";
+import { namesOf } from "../peers/roster.ts";
 
 /** A proxy in the environment is not enough, since NO_PROXY may exempt the peers: a dial must have failed at it. */
 const inEnvironment = judgeBySight({

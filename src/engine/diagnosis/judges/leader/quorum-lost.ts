@@ -1,12 +1,12 @@
-import { byHand, namesText, onlyIf } from "../../../../base/errors/advice.js";
-import { quorumOf } from "../../../observe/quorum.js";
-import type { Judge } from "../../finding.js";
-import { lastingEnd } from "../ending/runs.js";
-import { lackOfQuorum } from "../peers/outage.js";
-import { namesOf, rosterOf } from "../peers/roster.js";
-import { absentVoters, hasFiles, isExamined, lastResort } from "./absent.js";
-import { lostOutsideFile } from "./outside-file.js";
-import { isQuorumLost } from "./votes.js";
+import { byHand, namesText, onlyIf } from "../../../../base/errors/advice.ts";
+import { quorumOf } from "../../../observe/quorum.ts";
+import type { Judge } from "../../finding.ts";
+import { lastingEnd } from "../ending/runs.ts";
+import { lackOfQuorum } from "../peers/outage.ts";
+import { namesOf, rosterOf } from "../peers/roster.ts";
+import { absentVoters, hasFiles, isExamined, lastResort } from "./absent.ts";
+import { lostOutsideFile } from "./outside-file.ts";
+import { isQuorumLost } from "./votes.ts";
 
 /** A refused connection does not tell a stopped member from a firewall, so this is never certain. */
 export const quorumLost: Judge = {

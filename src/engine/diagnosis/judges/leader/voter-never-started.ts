@@ -1,13 +1,13 @@
-import { byHand, onlyIf, quorate } from "../../../../base/errors/advice.js";
-import type { Remedy } from "../../../../base/errors/remedy.js";
-import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.js";
-import type { Found, Judge } from "../../finding.js";
-import { eventsOf, eventsOfLastRun, isFollowedBy, spanOf } from "../log-events.js";
-import { lackOfQuorum } from "../peers/outage.js";
-import { rosterOf, type Peer } from "../peers/roster.js";
-import { absentVoters, hasFiles, isExamined, lastResort } from "./absent.js";
-import { ifItRuns } from "./not-joined.js";
-import { isQuorumLost } from "./votes.js";
+import { byHand, onlyIf, quorate } from "../../../../base/errors/advice.ts";
+import type { Remedy } from "../../../../base/errors/remedy.ts";
+import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.ts";
+import type { Found, Judge } from "../../finding.ts";
+import { eventsOf, eventsOfLastRun, isFollowedBy, spanOf } from "../log-events.ts";
+import { lackOfQuorum } from "../peers/outage.ts";
+import { rosterOf, type Peer } from "../peers/roster.ts";
+import { absentVoters, hasFiles, isExamined, lastResort } from "./absent.ts";
+import { ifItRuns } from "./not-joined.ts";
+import { isQuorumLost } from "./votes.ts";
 
 /** A leader steps down after one or two election timeouts without a quorum. */
 const stepDownMs = 15_000;

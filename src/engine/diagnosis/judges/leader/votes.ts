@@ -1,8 +1,8 @@
-import type { ClusterEvidence } from "../../evidence/cluster-evidence.js";
-import { quorumOf } from "../../../observe/quorum.js";
-import { hasLeader } from "../peers/member-state.js";
-import { rosterOf } from "../peers/roster.js";
-import type { Absent } from "./absent.js";
+import type { ClusterEvidence } from "../../evidence/cluster-evidence.ts";
+import { quorumOf } from "../../../observe/quorum.ts";
+import { hasLeader } from "../peers/member-state.ts";
+import { rosterOf } from "../peers/roster.ts";
+import type { Absent } from "./absent.ts";
 
 /** A member that runs misses its leader, and the voters that are left are too few. */
 export function isQuorumLost(evidence: ClusterEvidence, absent: readonly Absent[]): boolean {

@@ -1,10 +1,10 @@
 /** Members that do not fit their nodes. */
-import { byHand, command, namesText, onlyIf, quorate, withBlank } from "../../../../base/errors/advice.js";
-import type { ClusterEvidence } from "../../evidence/cluster-evidence.js";
-import type { Judge } from "../../finding.js";
-import { advisedRepair } from "../../members/advised-repair.js";
-import { hasBegunEmpty } from "../../members/state-in-evidence.js";
-import { listedNameOf, triageOf } from "../../members/wreck-in-evidence.js";
+import { byHand, command, namesText, onlyIf, quorate, withBlank } from "../../../../base/errors/advice.ts";
+import type { ClusterEvidence } from "../../evidence/cluster-evidence.ts";
+import type { Judge } from "../../finding.ts";
+import { advisedRepair } from "../../members/advised-repair.ts";
+import { hasBegunEmpty } from "../../members/state-in-evidence.ts";
+import { listedNameOf, triageOf } from "../../members/wreck-in-evidence.ts";
 import {
   absence,
   areNodesKept,
@@ -14,8 +14,8 @@ import {
   judgeBySight,
   namesIn,
   type Sighting,
-} from "../of-observed.js";
-import { isReset, nodesIn, ofNode, removalOf } from "./nodes.js";
+} from "../of-observed.ts";
+import { isReset, nodesIn, ofNode, removalOf } from "./nodes.ts";
 
 const emptiness = [...absence, "data-missing", "process-failed", "member-removed", "damaged-log", "lost-entries"];
 

@@ -1,9 +1,9 @@
 /** What the judges of static pods have in common. Other clusters have no nodes, so these find nothing there. */
-import { byHand, command, quorate, withBlank } from "../../../../base/errors/advice.js";
-import type { Remedy } from "../../../../base/errors/remedy.js";
-import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.js";
-import type { NodeEvidence } from "../../evidence/installation-evidence.js";
-import { installedOf, isLed, lacksData } from "../of-observed.js";
+import { byHand, command, quorate, withBlank } from "../../../../base/errors/advice.ts";
+import type { Remedy } from "../../../../base/errors/remedy.ts";
+import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.ts";
+import type { NodeEvidence } from "../../evidence/installation-evidence.ts";
+import { installedOf, isLed, lacksData } from "../of-observed.ts";
 
 export interface OnNode extends MemberEvidence {
   readonly node: NodeEvidence;

@@ -1,13 +1,13 @@
 /** Faults of manifests, of kubelet and of the pods beside etcd. */
 import { posix } from "node:path";
-import { byHand, command, joined, namesText, onlyIf, quorate } from "../../../../base/errors/advice.js";
-import type { Remedy } from "../../../../base/errors/remedy.js";
-import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.js";
-import type { Judge } from "../../finding.js";
-import { isServing } from "../ending/runs.js";
-import { absence, installedOf, isLed, judgeBySight, lacksData, namesIn } from "../of-observed.js";
-import { isReset, nodesIn, ofNode, removalOf, stoppedPods, type OnNode } from "./nodes.js";
-import { moveOneAtATime } from "../../../observe/static-pod.js";
+import { byHand, command, joined, namesText, onlyIf, quorate } from "../../../../base/errors/advice.ts";
+import type { Remedy } from "../../../../base/errors/remedy.ts";
+import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.ts";
+import type { Judge } from "../../finding.ts";
+import { isServing } from "../ending/runs.ts";
+import { absence, installedOf, isLed, judgeBySight, lacksData, namesIn } from "../of-observed.ts";
+import { isReset, nodesIn, ofNode, removalOf, stoppedPods, type OnNode } from "./nodes.ts";
+import { moveOneAtATime } from "../../../observe/static-pod.ts";
 
 /** Someone else has moved it, so quorate does not know where it is. */
 const manifestMissing = judgeBySight({

@@ -1,6 +1,6 @@
 /** Charts write `cluster.local` into the members' names, and a Kubernetes with another domain resolves none of them. */
-import { byHand, onlyIf } from "../../../../base/errors/advice.js";
-import type { Remedy } from "../../../../base/errors/remedy.js";
+import { byHand, onlyIf } from "../../../../base/errors/advice.ts";
+import type { Remedy } from "../../../../base/errors/remedy.ts";
 
 /** @returns nothing unless the name is the full one of a Service, or of a pod behind it */
 export function correctDomain(host: string | undefined): Remedy[] {

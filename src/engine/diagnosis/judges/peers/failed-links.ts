@@ -1,13 +1,13 @@
 /** The connections between members that fail, from their logs and from the dials of their hosts. */
-import { isIpHost } from "../../../../cluster-file/any-address.js";
-import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.js";
-import type { DialEvidence } from "../../evidence/host-evidence.js";
-import type { LogEvent } from "../../evidence/log-evidence.js";
-import type { Reason } from "../../evidence/log/patterns/peer-failure.js";
-import { eventsOfLastRun, isOngoing, lastRun, secondsIn } from "../log-events.js";
-import { increase, intervalMs } from "../metrics.js";
-import { runs } from "./member-state.js";
-import { placeOf, rosterOf, type Peer } from "./roster.js";
+import { isIpHost } from "../../../../cluster-file/any-address.ts";
+import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.ts";
+import type { DialEvidence } from "../../evidence/host-evidence.ts";
+import type { LogEvent } from "../../evidence/log-evidence.ts";
+import type { Reason } from "../../evidence/log/patterns/peer-failure.ts";
+import { eventsOfLastRun, isOngoing, lastRun, secondsIn } from "../log-events.ts";
+import { increase, intervalMs } from "../metrics.ts";
+import { runs } from "./member-state.ts";
+import { placeOf, rosterOf, type Peer } from "./roster.ts";
 
 export interface FailedLink {
   readonly from: Peer;

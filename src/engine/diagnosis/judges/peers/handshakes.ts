@@ -1,9 +1,9 @@
 /** Faults of TLS that one side's log shows alone, as an excerpt does. */
-import { byHand, namesText, onlyIf, restarting } from "../../../../base/errors/advice.js";
-import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.js";
-import type { LogEvent } from "../../evidence/log-evidence.js";
-import type { Reason } from "../../evidence/log/patterns/peer-failure.js";
-import type { Consequence, Found, Judge } from "../../finding.js";
+import { byHand, namesText, onlyIf, restarting } from "../../../../base/errors/advice.ts";
+import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.ts";
+import type { LogEvent } from "../../evidence/log-evidence.ts";
+import type { Reason } from "../../evidence/log/patterns/peer-failure.ts";
+import type { Consequence, Found, Judge } from "../../finding.ts";
 import {
   eventsOfLastRun,
   goesOn,
@@ -13,13 +13,13 @@ import {
   linesIn,
   secondsIn,
   spanOf,
-} from "../log-events.js";
-import { closerFault } from "../tls/closer-fault.js";
-import { mayBeOfQuorate } from "../tls/own-handshakes.js";
-import { isLinked, lastingLinks, linkLine } from "./failed-links.js";
-import { listenersOf, unheardPart } from "./listeners.js";
-import { isClusterDown, lackOfQuorum, outageOf } from "./outage.js";
-import { namesOf, placeOf, rosterOf } from "./roster.js";
+} from "../log-events.ts";
+import { closerFault } from "../tls/closer-fault.ts";
+import { mayBeOfQuorate } from "../tls/own-handshakes.ts";
+import { isLinked, lastingLinks, linkLine } from "./failed-links.ts";
+import { listenersOf, unheardPart } from "./listeners.ts";
+import { isClusterDown, lackOfQuorum, outageOf } from "./outage.ts";
+import { namesOf, placeOf, rosterOf } from "./roster.ts";
 
 interface Rejections {
   readonly member: MemberEvidence;

@@ -1,11 +1,11 @@
 /** Compares the URLs at which a member listens with one at which it is dialled. Pure. */
-import type { Remedy } from "../../../../base/errors/remedy.js";
-import { isIpHost } from "../../../../cluster-file/any-address.js";
-import { isInContainer, isInPod } from "../../../../platforms/signs.js";
-import { memberAt } from "../../../../platforms/site.js";
-import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.js";
-import { siteOf } from "../../site-of.js";
-import { placeOf, type Peer } from "./roster.js";
+import type { Remedy } from "../../../../base/errors/remedy.ts";
+import { isIpHost } from "../../../../cluster-file/any-address.ts";
+import { isInContainer, isInPod } from "../../../../platforms/signs.ts";
+import { memberAt } from "../../../../platforms/site.ts";
+import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.ts";
+import { siteOf } from "../../site-of.ts";
+import { placeOf, type Peer } from "./roster.ts";
 
 export type UrlPart = "port" | "host" | "scheme";
 

@@ -1,7 +1,7 @@
 /** Whether a member runs, and knows a leader, by any source. undefined is unknown. */
-import type { MemberEvidence } from "../../evidence/cluster-evidence.js";
-import type { LogEvent } from "../../evidence/log-evidence.js";
-import { eventsOfLastRun, secondsIn } from "../log-events.js";
+import type { MemberEvidence } from "../../evidence/cluster-evidence.ts";
+import type { LogEvent } from "../../evidence/log-evidence.ts";
+import { eventsOfLastRun, secondsIn } from "../log-events.ts";
 
 /** A peer's prober repeats its last error for this long, and a member that stops closes its ports first. */
 const marginMs = 5_000;

@@ -1,12 +1,12 @@
 /** What a fault between members does to the cluster. */
-import { namesText } from "../../../../base/errors/advice.js";
-import type { Remedy } from "../../../../base/errors/remedy.js";
-import { quorumOf } from "../../../observe/quorum.js";
-import type { ClusterEvidence } from "../../evidence/cluster-evidence.js";
-import type { Consequence, Finding } from "../../finding.js";
-import type { FailedLink } from "./failed-links.js";
-import { hasLeader } from "./member-state.js";
-import { rosterOf } from "./roster.js";
+import { namesText } from "../../../../base/errors/advice.ts";
+import type { Remedy } from "../../../../base/errors/remedy.ts";
+import { quorumOf } from "../../../observe/quorum.ts";
+import type { ClusterEvidence } from "../../evidence/cluster-evidence.ts";
+import type { Consequence, Finding } from "../../finding.ts";
+import type { FailedLink } from "./failed-links.ts";
+import { hasLeader } from "./member-state.ts";
+import { rosterOf } from "./roster.ts";
 
 export type Outage = Pick<
   Finding,

@@ -1,9 +1,9 @@
 /** The entries of the member list, each with what was collected about its member. */
-import { defaultPeerUrl } from "../../../members/bootstrapped.js";
-import { hasRepairs } from "../../evidence/access.js";
-import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.js";
-import { initialMembers } from "../../../../cluster-file/flags/initial-cluster.js";
-import { memberListIn } from "../../members/list-in-evidence.js";
+import { defaultPeerUrl } from "../../../members/bootstrapped.ts";
+import { hasRepairs } from "../../evidence/access.ts";
+import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.ts";
+import { initialMembers } from "../../../../cluster-file/flags/initial-cluster.ts";
+import { memberListIn } from "../../members/list-in-evidence.ts";
 
 export interface Peer {
   /** Its peer address, or else its ID, where no source has its name. */

@@ -1,8 +1,8 @@
-import { byHand } from "../../../../base/errors/advice.js";
-import { reasonOf, type Reason } from "../../evidence/log/patterns/peer-failure.js";
-import type { Judge } from "../../finding.js";
-import { openLines } from "../../unused-lines.js";
-import { linesIn, spanOf } from "../log-events.js";
+import { byHand } from "../../../../base/errors/advice.ts";
+import { reasonOf, type Reason } from "../../evidence/log/patterns/peer-failure.ts";
+import type { Judge } from "../../finding.ts";
+import { openLines } from "../../unused-lines.ts";
+import { linesIn, spanOf } from "../log-events.ts";
 
 type Meaning = readonly [what: string, remedy: string];
 

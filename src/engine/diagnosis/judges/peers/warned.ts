@@ -1,8 +1,8 @@
 /** Warnings that name their cause. A few of them are part of any change; they are a fault when they go on. */
-import { byHand, command, etcdctl, onlyIf, otherwise, restarting } from "../../../../base/errors/advice.js";
-import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.js";
-import type { LogEvent } from "../../evidence/log-evidence.js";
-import type { Found, Judge } from "../../finding.js";
+import { byHand, command, etcdctl, onlyIf, otherwise, restarting } from "../../../../base/errors/advice.ts";
+import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.ts";
+import type { LogEvent } from "../../evidence/log-evidence.ts";
+import type { Found, Judge } from "../../finding.ts";
 import {
   eventsOfLastRun,
   goesOn,
@@ -12,7 +12,7 @@ import {
   linesIn,
   secondsIn,
   spanOf,
-} from "../log-events.js";
+} from "../log-events.ts";
 
 interface Warning extends Omit<Judge, "judge"> {
   /** In so many different seconds it must have a line. */

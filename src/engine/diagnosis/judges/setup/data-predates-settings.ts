@@ -1,10 +1,10 @@
-import { byHand, command, namesText, onlyIf, otherwise, quorate, withBlank } from "../../../../base/errors/advice.js";
-import type { Remedy } from "../../../../base/errors/remedy.js";
-import { predatesSettings } from "../../../members/predates-settings.js";
-import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.js";
-import type { Judge } from "../../finding.js";
-import { latestValue } from "../metrics.js";
-import { namesIn } from "../of-observed.js";
+import { byHand, command, namesText, onlyIf, otherwise, quorate, withBlank } from "../../../../base/errors/advice.ts";
+import type { Remedy } from "../../../../base/errors/remedy.ts";
+import { predatesSettings } from "../../../members/predates-settings.ts";
+import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.ts";
+import type { Judge } from "../../finding.ts";
+import { latestValue } from "../metrics.ts";
+import { namesIn } from "../of-observed.ts";
 
 export const dataPredatesSettings: Judge = {
   id: "data-predates-settings",

@@ -1,20 +1,20 @@
-import { count } from "../../../../base/errors/count.js";
-import { byHand, namesText, onlyIf } from "../../../../base/errors/advice.js";
-import type { Remedy } from "../../../../base/errors/remedy.js";
-import type { Copy } from "../../../copies/copy.js";
-import { judgeCopies, losesWrites } from "../../../copies/judge-copies.js";
-import type { SetAside } from "../../../copies/set-aside.js";
-import { quorumOf } from "../../../observe/quorum.js";
-import { copyOf } from "../../copies-in.js";
-import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.js";
-import type { Found, Judge } from "../../finding.js";
-import { saveKeys } from "../../loss.js";
-import { platformOf } from "../../site-of.js";
-import { hasForceFlag, revisionOf, wasForced } from "../copies.js";
-import { ledMembers } from "../ending/others.js";
-import { isServing } from "../ending/runs.js";
-import { eventsOf, eventsOfLastRun } from "../log-events.js";
-import { rosterOf } from "../peers/roster.js";
+import { count } from "../../../../base/errors/count.ts";
+import { byHand, namesText, onlyIf } from "../../../../base/errors/advice.ts";
+import type { Remedy } from "../../../../base/errors/remedy.ts";
+import type { Copy } from "../../../copies/copy.ts";
+import { judgeCopies, losesWrites } from "../../../copies/judge-copies.ts";
+import type { SetAside } from "../../../copies/set-aside.ts";
+import { quorumOf } from "../../../observe/quorum.ts";
+import { copyOf } from "../../copies-in.ts";
+import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.ts";
+import type { Found, Judge } from "../../finding.ts";
+import { saveKeys } from "../../loss.ts";
+import { platformOf } from "../../site-of.ts";
+import { hasForceFlag, revisionOf, wasForced } from "../copies.ts";
+import { ledMembers } from "../ending/others.ts";
+import { isServing } from "../ending/runs.ts";
+import { eventsOf, eventsOfLastRun } from "../log-events.ts";
+import { rosterOf } from "../peers/roster.ts";
 
 export const forcedNewCluster: Judge = {
   id: "forced-new-cluster",

@@ -1,16 +1,16 @@
 /** `etcdutl snapshot restore` lists its member at localhost unless it is told otherwise. That shows when another joins. */
-import { onlyIf, otherwise } from "../../../../base/errors/advice.js";
-import type { Remedy } from "../../../../base/errors/remedy.js";
-import { isLoopback } from "../../../../cluster-file/address.js";
-import { initialMembers } from "../../../../cluster-file/flags/initial-cluster.js";
-import { quorumOf } from "../../../observe/quorum.js";
-import { hasRepairs } from "../../evidence/access.js";
-import type { ClusterEvidence } from "../../evidence/cluster-evidence.js";
-import type { Found, Judge } from "../../finding.js";
-import { lastingEnd } from "../ending/runs.js";
-import { hasLeader, runs } from "../peers/member-state.js";
-import { lackOfQuorum } from "../peers/outage.js";
-import { placeOf, rosterOf, type Peer } from "../peers/roster.js";
+import { onlyIf, otherwise } from "../../../../base/errors/advice.ts";
+import type { Remedy } from "../../../../base/errors/remedy.ts";
+import { isLoopback } from "../../../../cluster-file/address.ts";
+import { initialMembers } from "../../../../cluster-file/flags/initial-cluster.ts";
+import { quorumOf } from "../../../observe/quorum.ts";
+import { hasRepairs } from "../../evidence/access.ts";
+import type { ClusterEvidence } from "../../evidence/cluster-evidence.ts";
+import type { Found, Judge } from "../../finding.ts";
+import { lastingEnd } from "../ending/runs.ts";
+import { hasLeader, runs } from "../peers/member-state.ts";
+import { lackOfQuorum } from "../peers/outage.ts";
+import { placeOf, rosterOf, type Peer } from "../peers/roster.ts";
 
 interface Entry {
   readonly name: string;

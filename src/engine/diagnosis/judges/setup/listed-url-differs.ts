@@ -1,16 +1,16 @@
-import { namesText, onlyIf } from "../../../../base/errors/advice.js";
-import type { Remedy } from "../../../../base/errors/remedy.js";
-import { isIpHost } from "../../../../cluster-file/any-address.js";
-import { isQualifiedFormOf } from "../../../../cluster-file/flags/listed-peer-url.js";
-import { mayBeOfDefaultRoute } from "../../../members/bootstrapped.js";
-import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.js";
-import type { Found, Judge } from "../../finding.js";
-import { lastingLinks, linkLine } from "../peers/failed-links.js";
-import { listenAsListed, listenersOf, mayHaveMappedPorts, unheardPart } from "../peers/listeners.js";
-import { hasLeader, runs } from "../peers/member-state.js";
-import { lackOfQuorum, outageOf, restartOf } from "../peers/outage.js";
-import { namesOf, placeOf, rosterOf, type Peer } from "../peers/roster.js";
-import { withNewMemberList } from "./new-member-list.js";
+import { namesText, onlyIf } from "../../../../base/errors/advice.ts";
+import type { Remedy } from "../../../../base/errors/remedy.ts";
+import { isIpHost } from "../../../../cluster-file/any-address.ts";
+import { isQualifiedFormOf } from "../../../../cluster-file/flags/listed-peer-url.ts";
+import { mayBeOfDefaultRoute } from "../../../members/bootstrapped.ts";
+import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.ts";
+import type { Found, Judge } from "../../finding.ts";
+import { lastingLinks, linkLine } from "../peers/failed-links.ts";
+import { listenAsListed, listenersOf, mayHaveMappedPorts, unheardPart } from "../peers/listeners.ts";
+import { hasLeader, runs } from "../peers/member-state.ts";
+import { lackOfQuorum, outageOf, restartOf } from "../peers/outage.ts";
+import { namesOf, placeOf, rosterOf, type Peer } from "../peers/roster.ts";
+import { withNewMemberList } from "./new-member-list.ts";
 
 const ownUrls = ({ seen }: Peer): string[] => seen.settings?.["initial-advertise-peer-urls"]?.split(",") ?? [];
 

@@ -1,12 +1,12 @@
 /** etcd changes a peer URL only with a quorum. Once too many members have new addresses, the list is written anew. */
-import { byHand, command, withBlank } from "../../../../base/errors/advice.js";
-import type { Remedy } from "../../../../base/errors/remedy.js";
-import { known, line, say } from "../../../../platforms/words.js";
-import { hasRepairs } from "../../evidence/access.js";
-import type { ClusterEvidence } from "../../evidence/cluster-evidence.js";
-import { dataDirOf, platformOf } from "../../site-of.js";
-import { survivorIn } from "../ending/others.js";
-import { rosterOf } from "../peers/roster.js";
+import { byHand, command, withBlank } from "../../../../base/errors/advice.ts";
+import type { Remedy } from "../../../../base/errors/remedy.ts";
+import { known, line, say } from "../../../../platforms/words.ts";
+import { hasRepairs } from "../../evidence/access.ts";
+import type { ClusterEvidence } from "../../evidence/cluster-evidence.ts";
+import { dataDirOf, platformOf } from "../../site-of.ts";
+import { survivorIn } from "../ending/others.ts";
+import { rosterOf } from "../peers/roster.ts";
 
 const showRevision = withBlank(command("quorate", "backup", "verify", "--snapshot", "DATA_DIR", "--skip-hash-check"));
 

@@ -1,7 +1,7 @@
-import { byHand, onlyIf, otherwise, quorate } from "../../../../base/errors/advice.js";
-import { versionAtNextStart } from "../../../../base/versions/next-start.js";
-import type { Found, Judge } from "../../finding.js";
-import { isServing } from "../ending/runs.js";
+import { byHand, onlyIf, otherwise, quorate } from "../../../../base/errors/advice.ts";
+import { versionAtNextStart } from "../../../../base/versions/next-start.ts";
+import type { Found, Judge } from "../../finding.ts";
+import { isServing } from "../ending/runs.ts";
 
 export const nextStartUpgrades: Judge = {
   id: "next-start-upgrades",

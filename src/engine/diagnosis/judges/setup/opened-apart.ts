@@ -1,8 +1,8 @@
 /** What the logs alone show of members whose data differs: each says at its start how far its database goes. */
-import { byHand, command, withBlank } from "../../../../base/errors/advice.js";
-import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.js";
-import type { Found } from "../../finding.js";
-import { eventsOfLastRun, linesIn } from "../log-events.js";
+import { byHand, command, withBlank } from "../../../../base/errors/advice.ts";
+import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.ts";
+import type { Found } from "../../finding.ts";
+import { eventsOfLastRun, linesIn } from "../log-events.ts";
 
 interface Opening {
   readonly member: MemberEvidence;

@@ -1,10 +1,10 @@
-import { byHand, command, namesText, onlyIf } from "../../../../base/errors/advice.js";
-import type { Judge } from "../../finding.js";
-import { linesIn } from "../log-events.js";
-import { lastingLinks, linkLine } from "../peers/failed-links.js";
-import { isRestarting, runs } from "../peers/member-state.js";
-import { lackOfQuorum, outageOf } from "../peers/outage.js";
-import { namesOf, placeOf } from "../peers/roster.js";
+import { byHand, command, namesText, onlyIf } from "../../../../base/errors/advice.ts";
+import type { Judge } from "../../finding.ts";
+import { linesIn } from "../log-events.ts";
+import { lastingLinks, linkLine } from "../peers/failed-links.ts";
+import { isRestarting, runs } from "../peers/member-state.ts";
+import { lackOfQuorum, outageOf } from "../peers/outage.ts";
+import { namesOf, placeOf } from "../peers/roster.ts";
 
 /** Kubernetes and Docker take a name away while its pod or container is down, so the name may only be a consequence. */
 export const peerNameUnresolved: Judge = {

@@ -1,9 +1,9 @@
-import { refusalIn } from "../../../../adapters/etcd/keys/error-names.js";
-import { byHand, command, onlyIf, withBlank } from "../../../../base/errors/advice.js";
-import type { Remedy } from "../../../../base/errors/remedy.js";
-import type { MemberEvidence } from "../../evidence/cluster-evidence.js";
-import type { Judge } from "../../finding.js";
-import { dataDirOf } from "../../site-of.js";
+import { refusalIn } from "../../../../adapters/etcd/keys/error-names.ts";
+import { byHand, command, onlyIf, withBlank } from "../../../../base/errors/advice.ts";
+import type { Remedy } from "../../../../base/errors/remedy.ts";
+import type { MemberEvidence } from "../../evidence/cluster-evidence.ts";
+import type { Judge } from "../../finding.ts";
+import { dataDirOf } from "../../site-of.ts";
 
 const spareUrl = "https://127.0.0.1:23790";
 

@@ -1,13 +1,13 @@
 /** The member's own files were read, and edits of them were tried. That knows more than any line of its log. */
-import { byHand, command, onlyIf } from "../../../../base/errors/advice.js";
-import type { Remedy } from "../../../../base/errors/remedy.js";
-import type { MistakeKind, TriedEdits } from "../../../observe/settings/edits/tried.js";
-import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.js";
-import type { Consequence, Found, Judge } from "../../finding.js";
-import { hasServed } from "../../members/advised-repair.js";
-import { outageOf, shortened } from "../ending/ending.js";
-import { isAbsent, isServing, lastingEnd } from "../ending/runs.js";
-import { spanOf } from "../log-events.js";
+import { byHand, command, onlyIf } from "../../../../base/errors/advice.ts";
+import type { Remedy } from "../../../../base/errors/remedy.ts";
+import type { MistakeKind, TriedEdits } from "../../../observe/settings/edits/tried.ts";
+import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.ts";
+import type { Consequence, Found, Judge } from "../../finding.ts";
+import { hasServed } from "../../members/advised-repair.ts";
+import { outageOf, shortened } from "../ending/ending.ts";
+import { isAbsent, isServing, lastingEnd } from "../ending/runs.ts";
+import { spanOf } from "../log-events.ts";
 
 export const settingsMistaken: Judge = {
   id: "settings-mistaken",

@@ -1,6 +1,6 @@
-import { byHand, etcdctl } from "../../../../base/errors/advice.js";
-import type { Found, Judge } from "../../finding.js";
-import { eventsOfLastRun, goesOn, isExcerptOf, isFollowedBy, linesIn, spanOf } from "../log-events.js";
+import { byHand, etcdctl } from "../../../../base/errors/advice.ts";
+import type { Found, Judge } from "../../finding.ts";
+import { eventsOfLastRun, goesOn, isExcerptOf, isFollowedBy, linesIn, spanOf } from "../log-events.ts";
 
 /** Every rolling upgrade logs these lines for some minutes. */
 const usualUpgradeMs = 600_000;

@@ -1,10 +1,10 @@
-import { byHand, onlyIf, otherwise } from "../../../../base/errors/advice.js";
-import type { Remedy } from "../../../../base/errors/remedy.js";
-import type { Found, Judge } from "../../finding.js";
-import { showWriters } from "../host-commands.js";
-import { eventsOf, isExcerptOf, linesIn, spanOf } from "../log-events.js";
-import { msText } from "./figures.js";
-import { lateLeader, slowLog } from "./late-leader.js";
+import { byHand, onlyIf, otherwise } from "../../../../base/errors/advice.ts";
+import type { Remedy } from "../../../../base/errors/remedy.ts";
+import type { Found, Judge } from "../../finding.ts";
+import { showWriters } from "../host-commands.ts";
+import { eventsOf, isExcerptOf, linesIn, spanOf } from "../log-events.ts";
+import { msText } from "./figures.ts";
+import { lateLeader, slowLog } from "./late-leader.ts";
 
 const raiseTimeouts: Remedy = onlyIf(
   "leaders change, and neither can be mended",

@@ -1,11 +1,11 @@
-import { byHand, command, namesText } from "../../../../base/errors/advice.js";
-import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.js";
-import type { Judge } from "../../finding.js";
-import { endOfLog, eventsOf, isExcerptOf, linesIn } from "../log-events.js";
-import { msText } from "./figures.js";
-import type { Command } from "../../../../base/errors/remedy.js";
-import { showClock } from "../host-commands.js";
-import { rosterOf } from "../peers/roster.js";
+import { byHand, command, namesText } from "../../../../base/errors/advice.ts";
+import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.ts";
+import type { Judge } from "../../finding.ts";
+import { endOfLog, eventsOf, isExcerptOf, linesIn } from "../log-events.ts";
+import { msText } from "./figures.ts";
+import type { Command } from "../../../../base/errors/remedy.ts";
+import { showClock } from "../host-commands.ts";
+import { rosterOf } from "../peers/roster.ts";
 
 /** Only the member whose clock is ahead logs it. */
 interface Drift {

@@ -1,5 +1,5 @@
 /** What a cause of slowness accounts for. */
-import type { Consequence } from "../../finding.js";
+import type { Consequence } from "../../finding.ts";
 
 /** Of a cause that is only suspected, or that cannot make every read wait as a slow network does. */
 export const someWaiting: readonly Consequence[] = [{ id: "waiting-for-others" }];

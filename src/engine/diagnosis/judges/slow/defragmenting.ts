@@ -1,12 +1,12 @@
-import { byHand } from "../../../../base/errors/advice.js";
-import { size } from "../../../../base/files/size-text.js";
-import type { MemberEvidence } from "../../evidence/cluster-evidence.js";
-import type { Finding, Found, Judge } from "../../finding.js";
-import { isFollowedBy, lastEvent, lastRun } from "../log-events.js";
-import { latestValue, valueIn } from "../metrics.js";
-import { waiting } from "./consequences.js";
-import { msText } from "./figures.js";
-import { hostOf, statusOf } from "./roles.js";
+import { byHand } from "../../../../base/errors/advice.ts";
+import { size } from "../../../../base/files/size-text.ts";
+import type { MemberEvidence } from "../../evidence/cluster-evidence.ts";
+import type { Finding, Found, Judge } from "../../finding.ts";
+import { isFollowedBy, lastEvent, lastRun } from "../log-events.ts";
+import { latestValue, valueIn } from "../metrics.ts";
+import { waiting } from "./consequences.ts";
+import { msText } from "./figures.ts";
+import { hostOf, statusOf } from "./roles.ts";
 
 export const defragmenting: Judge = {
   id: "defragmenting",

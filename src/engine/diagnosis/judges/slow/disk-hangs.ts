@@ -1,10 +1,10 @@
 /** A member waits for its disk, and the disk does not answer. */
-import { hungDiskRemedies, hungDiskText } from "../../../observe/hung-disk.js";
-import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.js";
-import type { Found, Judge } from "../../finding.js";
-import { absence, effectIn } from "../of-observed.js";
-import { waiting } from "./consequences.js";
-import { hostOf } from "./roles.js";
+import { hungDiskRemedies, hungDiskText } from "../../../observe/hung-disk.ts";
+import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.ts";
+import type { Found, Judge } from "../../finding.ts";
+import { absence, effectIn } from "../of-observed.ts";
+import { waiting } from "./consequences.ts";
+import { hostOf } from "./roles.ts";
 
 /** The last ones follow when the member is restarted, since its old process cannot end. */
 const consequences: readonly string[] = [

@@ -1,13 +1,13 @@
 /** Which members have slow syncs, and whether they have them together. */
-import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.js";
-import type { Finding } from "../../finding.js";
-import { endOfLog } from "../log-events.js";
-import { countAbove, histogramSinceStart } from "../metrics.js";
-import { overlaps, timesOf, type Episode } from "./episodes.js";
-import { countText } from "./figures.js";
-import { othersOf } from "./roles.js";
-import { hasQuickSyncs, hasSlowSyncs, hasVerySlowSyncs, recurs, stallsOf, stallsText } from "./syncs.js";
-import { isSelectionOfStalls, syncMetric, syncsOf, syncsText } from "./syncs.js";
+import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.ts";
+import type { Finding } from "../../finding.ts";
+import { endOfLog } from "../log-events.ts";
+import { countAbove, histogramSinceStart } from "../metrics.ts";
+import { overlaps, timesOf, type Episode } from "./episodes.ts";
+import { countText } from "./figures.ts";
+import { othersOf } from "./roles.ts";
+import { hasQuickSyncs, hasSlowSyncs, hasVerySlowSyncs, recurs, stallsOf, stallsText } from "./syncs.ts";
+import { isSelectionOfStalls, syncMetric, syncsOf, syncsText } from "./syncs.ts";
 
 export interface SlowDisk extends Pick<Finding, "since" | "until" | "isPast" | "evidence"> {
   readonly member: MemberEvidence;

@@ -1,8 +1,8 @@
 /** Log lines of one kind that recur, and whether they have ended. */
-import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.js";
-import type { LogEvent } from "../../evidence/log-evidence.js";
-import type { Finding } from "../../finding.js";
-import { endOfLog, spanOf } from "../log-events.js";
+import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.ts";
+import type { LogEvent } from "../../evidence/log-evidence.ts";
+import type { Finding } from "../../finding.ts";
+import { endOfLog, spanOf } from "../log-events.ts";
 
 export interface Episode {
   readonly count: number;

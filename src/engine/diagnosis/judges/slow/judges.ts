@@ -1,22 +1,22 @@
-import type { Judge } from "../../finding.js";
-import { peerBacklog, snapshotRefused } from "../peers/warned.js";
-import { briefDelays } from "./brief-delays.js";
-import { clockDrift } from "./clock-drift.js";
-import { defragmenting } from "./defragmenting.js";
-import { diskHangs } from "./disk-hangs.js";
-import { largeReads } from "./large-reads.js";
-import { leakedConnections } from "./leaked-connections.js";
-import { leakedWatches } from "./leaked-watches.js";
-import { handshakesStall, writesTimeOut } from "./logged-timeouts.js";
-import { longCompaction } from "./long-compaction.js";
-import { processPaused } from "./process-paused.js";
-import { sharedStorage } from "./shared-storage.js";
-import { slowDisk } from "./slow-disk.js";
-import { slowNetwork } from "./slow-network.js";
-import { timeoutsTooShort } from "./timeouts-too-short.js";
-import { tooLittleCpu } from "./too-little-cpu.js";
-import { tooManyWrites } from "./too-many-writes.js";
-import { waitingForOthers } from "./waiting-for-others.js";
+import type { Judge } from "../../finding.ts";
+import { peerBacklog, snapshotRefused } from "../peers/warned.ts";
+import { briefDelays } from "./brief-delays.ts";
+import { clockDrift } from "./clock-drift.ts";
+import { defragmenting } from "./defragmenting.ts";
+import { diskHangs } from "./disk-hangs.ts";
+import { largeReads } from "./large-reads.ts";
+import { leakedConnections } from "./leaked-connections.ts";
+import { leakedWatches } from "./leaked-watches.ts";
+import { handshakesStall, writesTimeOut } from "./logged-timeouts.ts";
+import { longCompaction } from "./long-compaction.ts";
+import { processPaused } from "./process-paused.ts";
+import { sharedStorage } from "./shared-storage.ts";
+import { slowDisk } from "./slow-disk.ts";
+import { slowNetwork } from "./slow-network.ts";
+import { timeoutsTooShort } from "./timeouts-too-short.ts";
+import { tooLittleCpu } from "./too-little-cpu.ts";
+import { tooManyWrites } from "./too-many-writes.ts";
+import { waitingForOthers } from "./waiting-for-others.ts";
 
 export const slowJudges: readonly Judge[] = [
   processPaused,

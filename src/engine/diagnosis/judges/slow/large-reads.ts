@@ -1,12 +1,12 @@
-import { byHand } from "../../../../base/errors/advice.js";
-import { size } from "../../../../base/files/size-text.js";
-import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.js";
-import type { Finding, Judge } from "../../finding.js";
-import { increase, latestValue } from "../metrics.js";
-import { eventsOf } from "../log-events.js";
-import { waiting } from "./consequences.js";
-import { latestEpisode, overlaps, timesOf } from "./episodes.js";
-import { countText, msText } from "./figures.js";
+import { byHand } from "../../../../base/errors/advice.ts";
+import { size } from "../../../../base/files/size-text.ts";
+import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.ts";
+import type { Finding, Judge } from "../../finding.ts";
+import { increase, latestValue } from "../metrics.ts";
+import { eventsOf } from "../log-events.ts";
+import { waiting } from "./consequences.ts";
+import { latestEpisode, overlaps, timesOf } from "./episodes.ts";
+import { countText, msText } from "./figures.ts";
 
 export const largeReads: Judge = {
   id: "large-reads",

@@ -1,13 +1,13 @@
 /** A member that logs late heartbeats or slow requests. These lines measure nothing, and fit several causes. */
-import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.js";
-import type { LogEvent } from "../../evidence/log-evidence.js";
-import type { Found } from "../../finding.js";
-import { othersOf } from "../ending/others.js";
-import { eventsOf, isExcerptOf, ongoingEvents } from "../log-events.js";
-import { hasLeader } from "../peers/member-state.js";
-import { latestEpisode, timesOf, type Episode } from "./episodes.js";
-import { msText } from "./figures.js";
-import { isQuickNow } from "./reads.js";
+import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.ts";
+import type { LogEvent } from "../../evidence/log-evidence.ts";
+import type { Found } from "../../finding.ts";
+import { othersOf } from "../ending/others.ts";
+import { eventsOf, isExcerptOf, ongoingEvents } from "../log-events.ts";
+import { hasLeader } from "../peers/member-state.ts";
+import { latestEpisode, timesOf, type Episode } from "./episodes.ts";
+import { msText } from "./figures.ts";
+import { isQuickNow } from "./reads.ts";
 
 export type Suspicion = Omit<Found, "what" | "remedies">;
 

@@ -1,7 +1,7 @@
-import { byHand, command } from "../../../../base/errors/advice.js";
-import type { Judge } from "../../finding.js";
-import { latestValue } from "../metrics.js";
-import { countText } from "./figures.js";
+import { byHand, command } from "../../../../base/errors/advice.ts";
+import type { Judge } from "../../finding.ts";
+import { latestValue } from "../metrics.ts";
+import { countText } from "./figures.ts";
 
 export const leakedConnections: Judge = {
   id: "leaked-connections",

@@ -1,7 +1,7 @@
-import { byHand } from "../../../../base/errors/advice.js";
-import type { Judge } from "../../finding.js";
-import { increase, intervalMs, latestValue } from "../metrics.js";
-import { countText, msText } from "./figures.js";
+import { byHand } from "../../../../base/errors/advice.ts";
+import type { Judge } from "../../finding.ts";
+import { increase, intervalMs, latestValue } from "../metrics.ts";
+import { countText, msText } from "./figures.ts";
 
 const watchers = "etcd_debugging_mvcc_watcher_total";
 

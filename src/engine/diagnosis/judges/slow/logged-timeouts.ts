@@ -1,10 +1,10 @@
 /** Timeouts that are all that one member's log shows. Where anything else was seen, other judges know more. */
-import { byHand, command, namesText } from "../../../../base/errors/advice.js";
-import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.js";
-import type { LogEvent } from "../../evidence/log-evidence.js";
-import { fatalKinds } from "../../evidence/log/patterns/ending.js";
-import type { Judge } from "../../finding.js";
-import { eventsOfLastRun, goesOn, isExcerptOf, linesIn, secondsIn, spanOf } from "../log-events.js";
+import { byHand, command, namesText } from "../../../../base/errors/advice.ts";
+import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.ts";
+import type { LogEvent } from "../../evidence/log-evidence.ts";
+import { fatalKinds } from "../../evidence/log/patterns/ending.ts";
+import type { Judge } from "../../finding.ts";
+import { eventsOfLastRun, goesOn, isExcerptOf, linesIn, secondsIn, spanOf } from "../log-events.ts";
 
 const leastSeconds = 10;
 

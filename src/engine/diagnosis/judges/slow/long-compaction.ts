@@ -1,9 +1,9 @@
-import { byHand } from "../../../../base/errors/advice.js";
-import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.js";
-import type { Found, Judge } from "../../finding.js";
-import { platformOf } from "../../site-of.js";
-import { eventsOf } from "../log-events.js";
-import { msText } from "./figures.js";
+import { byHand } from "../../../../base/errors/advice.ts";
+import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.ts";
+import type { Found, Judge } from "../../finding.ts";
+import { platformOf } from "../../site-of.ts";
+import { eventsOf } from "../log-events.ts";
+import { msText } from "./figures.ts";
 
 const leastStallMs = 300;
 

@@ -1,13 +1,13 @@
-import { byHand, command, namesText, onlyIf, withBlank } from "../../../../base/errors/advice.js";
-import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.js";
-import type { Finding, Found, Judge } from "../../finding.js";
-import { someWaiting } from "./consequences.js";
-import { eventsOf, eventsOfLastRun } from "../log-events.js";
-import { strayEndpoints } from "../stray-endpoints.js";
-import { latestEpisode, type Episode } from "./episodes.js";
-import { msText } from "./figures.js";
-import { hostOf, othersOf, statusOf } from "./roles.js";
-import type { Remedy } from "../../../../base/errors/remedy.js";
+import { byHand, command, namesText, onlyIf, withBlank } from "../../../../base/errors/advice.ts";
+import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.ts";
+import type { Finding, Found, Judge } from "../../finding.ts";
+import { someWaiting } from "./consequences.ts";
+import { eventsOf, eventsOfLastRun } from "../log-events.ts";
+import { strayEndpoints } from "../stray-endpoints.ts";
+import { latestEpisode, type Episode } from "./episodes.ts";
+import { msText } from "./figures.ts";
+import { hostOf, othersOf, statusOf } from "./roles.ts";
+import type { Remedy } from "../../../../base/errors/remedy.ts";
 
 export const processPaused: Judge = {
   id: "process-paused",

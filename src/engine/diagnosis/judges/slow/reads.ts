@@ -1,6 +1,6 @@
 /** What doctor's own requests show of a member. */
-import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.js";
-import { othersOf, statusOf } from "./roles.js";
+import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.ts";
+import { othersOf, statusOf } from "./roles.ts";
 
 export interface Reads {
   readonly count: number;

@@ -1,7 +1,7 @@
 /** What the judges of slowness ask about a member. */
-import type { StatusEvidence } from "../../evidence/api-evidence.js";
-import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.js";
-import type { ReachedHost } from "../../evidence/host-evidence.js";
+import type { StatusEvidence } from "../../evidence/api-evidence.ts";
+import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.ts";
+import type { ReachedHost } from "../../evidence/host-evidence.ts";
 
 export const statusOf = ({ api }: MemberEvidence): StatusEvidence | undefined =>
   api?.state === "serving" ? api : undefined;

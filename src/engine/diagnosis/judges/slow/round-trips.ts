@@ -1,5 +1,5 @@
-import type { MemberEvidence } from "../../evidence/cluster-evidence.js";
-import { histogramSinceStart, meanOf } from "../metrics.js";
+import type { MemberEvidence } from "../../evidence/cluster-evidence.ts";
+import { histogramSinceStart, meanOf } from "../metrics.ts";
 
 /**
  * The mean of a member's probes of its peers, since its start. It is too low during the first minutes, since etcd's

@@ -1,7 +1,7 @@
-import { byHand, namesText } from "../../../../base/errors/advice.js";
-import type { Judge } from "../../finding.js";
-import { waiting } from "./consequences.js";
-import { isShared, slowDisks } from "./disks.js";
+import { byHand, namesText } from "../../../../base/errors/advice.ts";
+import type { Judge } from "../../finding.ts";
+import { waiting } from "./consequences.ts";
+import { isShared, slowDisks } from "./disks.ts";
 
 export const sharedStorage: Judge = {
   id: "shared-storage",

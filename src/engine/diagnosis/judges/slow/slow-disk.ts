@@ -1,17 +1,17 @@
-import { byHand } from "../../../../base/errors/advice.js";
-import type { Remedy } from "../../../../base/errors/remedy.js";
-import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.js";
-import type { Finding, Found, Judge } from "../../finding.js";
-import { someWaiting, waiting } from "./consequences.js";
-import { isShared, slowDisks, type SlowDisk } from "./disks.js";
-import { percentText } from "./figures.js";
-import { lateLeader, slowLog } from "./late-leader.js";
-import { readsOf } from "./reads.js";
-import { hostOf, othersOf, slowRequestsAt } from "./roles.js";
-import { syncsOf, syncsText } from "./syncs.js";
-import { lacksCpu } from "./too-little-cpu.js";
-import { afterTransfer } from "./transfer.js";
-import { showWriters } from "../host-commands.js";
+import { byHand } from "../../../../base/errors/advice.ts";
+import type { Remedy } from "../../../../base/errors/remedy.ts";
+import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.ts";
+import type { Finding, Found, Judge } from "../../finding.ts";
+import { someWaiting, waiting } from "./consequences.ts";
+import { isShared, slowDisks, type SlowDisk } from "./disks.ts";
+import { percentText } from "./figures.ts";
+import { lateLeader, slowLog } from "./late-leader.ts";
+import { readsOf } from "./reads.ts";
+import { hostOf, othersOf, slowRequestsAt } from "./roles.ts";
+import { syncsOf, syncsText } from "./syncs.ts";
+import { lacksCpu } from "./too-little-cpu.ts";
+import { afterTransfer } from "./transfer.ts";
+import { showWriters } from "../host-commands.ts";
 
 export const slowDisk: Judge = {
   id: "slow-disk",

@@ -1,16 +1,16 @@
-import { byHand, namesText } from "../../../../base/errors/advice.js";
-import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.js";
-import type { Found, Judge } from "../../finding.js";
-import { someWaiting } from "./consequences.js";
-import { msText } from "./figures.js";
-import { lateLeader } from "./late-leader.js";
-import { readsOf } from "./reads.js";
-import { isLeader } from "./roles.js";
-import { roundTripMs } from "./round-trips.js";
-import { syncsOf } from "./syncs.js";
-import { waitsOf } from "./waits.js";
-import { pingPeer } from "../host-commands.js";
-import { rosterOf } from "../peers/roster.js";
+import { byHand, namesText } from "../../../../base/errors/advice.ts";
+import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.ts";
+import type { Found, Judge } from "../../finding.ts";
+import { someWaiting } from "./consequences.ts";
+import { msText } from "./figures.ts";
+import { lateLeader } from "./late-leader.ts";
+import { readsOf } from "./reads.ts";
+import { isLeader } from "./roles.ts";
+import { roundTripMs } from "./round-trips.ts";
+import { syncsOf } from "./syncs.ts";
+import { waitsOf } from "./waits.ts";
+import { pingPeer } from "../host-commands.ts";
+import { rosterOf } from "../peers/roster.ts";
 
 /** Where etcd's own rules alert on the round trip between peers. */
 const slowMs = 150;

@@ -1,11 +1,11 @@
 /** How long a member's writes to its log take. */
-import type { MemberEvidence } from "../../evidence/cluster-evidence.js";
-import { countAbove, histogramOfInterval, histogramSinceStart, meanOf, type Histogram } from "../metrics.js";
-import { eventsOf, isExcerptOf, linesIn } from "../log-events.js";
-import { asOneEpisode, latestEpisode, type Episode } from "./episodes.js";
-import { msText } from "./figures.js";
-import { readsOf } from "./reads.js";
-import { hostOf } from "./roles.js";
+import type { MemberEvidence } from "../../evidence/cluster-evidence.ts";
+import { countAbove, histogramOfInterval, histogramSinceStart, meanOf, type Histogram } from "../metrics.ts";
+import { eventsOf, isExcerptOf, linesIn } from "../log-events.ts";
+import { asOneEpisode, latestEpisode, type Episode } from "./episodes.ts";
+import { msText } from "./figures.ts";
+import { readsOf } from "./reads.ts";
+import { hostOf } from "./roles.ts";
 
 export interface Syncs {
   readonly histogram: Histogram;

@@ -1,13 +1,13 @@
-import type { Remedy } from "../../../../base/errors/remedy.js";
-import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.js";
-import type { Found, Judge } from "../../finding.js";
-import { waiting } from "./consequences.js";
-import { eventsOf } from "../log-events.js";
-import { latestEpisode, timesOf } from "./episodes.js";
-import { msText } from "./figures.js";
-import { isQuickNow, median } from "./reads.js";
-import { statusOf } from "./roles.js";
-import { roundTripMs } from "./round-trips.js";
+import type { Remedy } from "../../../../base/errors/remedy.ts";
+import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.ts";
+import type { Found, Judge } from "../../finding.ts";
+import { waiting } from "./consequences.ts";
+import { eventsOf } from "../log-events.ts";
+import { latestEpisode, timesOf } from "./episodes.ts";
+import { msText } from "./figures.ts";
+import { isQuickNow, median } from "./reads.ts";
+import { statusOf } from "./roles.ts";
+import { roundTripMs } from "./round-trips.ts";
 
 const defaults = { heartbeat: 100, election: 1000 };
 

@@ -1,16 +1,16 @@
-import { byHand } from "../../../../base/errors/advice.js";
-import type { Remedy } from "../../../../base/errors/remedy.js";
-import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.js";
-import type { Finding, Found, Judge } from "../../finding.js";
-import { eventsOfLastRun, isOngoing } from "../log-events.js";
-import { ratePerSecond } from "../metrics.js";
-import { someWaiting, waiting } from "./consequences.js";
-import { slowDisks } from "./disks.js";
-import { msText, percentText } from "./figures.js";
-import { lateLeader, slowLog } from "./late-leader.js";
-import { isStarved, readsOf } from "./reads.js";
-import { hostOf, slowRequestsAt } from "./roles.js";
-import { afterTransfer } from "./transfer.js";
+import { byHand } from "../../../../base/errors/advice.ts";
+import type { Remedy } from "../../../../base/errors/remedy.ts";
+import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.ts";
+import type { Finding, Found, Judge } from "../../finding.ts";
+import { eventsOfLastRun, isOngoing } from "../log-events.ts";
+import { ratePerSecond } from "../metrics.ts";
+import { someWaiting, waiting } from "./consequences.ts";
+import { slowDisks } from "./disks.ts";
+import { msText, percentText } from "./figures.ts";
+import { lateLeader, slowLog } from "./late-leader.ts";
+import { isStarved, readsOf } from "./reads.ts";
+import { hostOf, slowRequestsAt } from "./roles.ts";
+import { afterTransfer } from "./transfer.ts";
 
 export const tooLittleCpu: Judge = {
   id: "too-little-cpu",

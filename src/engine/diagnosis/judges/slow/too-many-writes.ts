@@ -1,10 +1,10 @@
-import type { MemberEvidence } from "../../evidence/cluster-evidence.js";
-import type { Found, Judge } from "../../finding.js";
-import { byHand, quorate } from "../../../../base/errors/advice.js";
-import { ratePerSecond, valueIn } from "../metrics.js";
-import { waiting } from "./consequences.js";
-import { slowDisks } from "./disks.js";
-import { countText } from "./figures.js";
+import type { MemberEvidence } from "../../evidence/cluster-evidence.ts";
+import type { Found, Judge } from "../../finding.ts";
+import { byHand, quorate } from "../../../../base/errors/advice.ts";
+import { ratePerSecond, valueIn } from "../metrics.ts";
+import { waiting } from "./consequences.ts";
+import { slowDisks } from "./disks.ts";
+import { countText } from "./figures.ts";
 
 const longQueue = 500;
 

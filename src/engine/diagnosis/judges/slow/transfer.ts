@@ -1,10 +1,10 @@
 /** The first aid for a slow leader. */
-import { byHand, etcdctl } from "../../../../base/errors/advice.js";
-import type { Remedy } from "../../../../base/errors/remedy.js";
-import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.js";
-import { isStarved, readsOf } from "./reads.js";
-import { isLeader, othersOf, statusOf } from "./roles.js";
-import { syncsOf } from "./syncs.js";
+import { byHand, etcdctl } from "../../../../base/errors/advice.ts";
+import type { Remedy } from "../../../../base/errors/remedy.ts";
+import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.ts";
+import { isStarved, readsOf } from "./reads.ts";
+import { isLeader, othersOf, statusOf } from "./roles.ts";
+import { syncsOf } from "./syncs.ts";
 
 /** The remedy, after a transfer of leadership where the member leads and a voter is known to be quick. */
 export function afterTransfer(

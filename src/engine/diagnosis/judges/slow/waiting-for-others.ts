@@ -1,11 +1,11 @@
-import { byHand, namesText } from "../../../../base/errors/advice.js";
-import type { ClusterEvidence } from "../../evidence/cluster-evidence.js";
-import type { Judge } from "../../finding.js";
-import { msText } from "./figures.js";
-import type { Suspicion } from "./late-leader.js";
-import { readsOf } from "./reads.js";
-import { isLeader } from "./roles.js";
-import { waitsOf } from "./waits.js";
+import { byHand, namesText } from "../../../../base/errors/advice.ts";
+import type { ClusterEvidence } from "../../evidence/cluster-evidence.ts";
+import type { Judge } from "../../finding.ts";
+import { msText } from "./figures.ts";
+import type { Suspicion } from "./late-leader.ts";
+import { readsOf } from "./reads.ts";
+import { isLeader } from "./roles.ts";
+import { waitsOf } from "./waits.ts";
 
 export const waitingForOthers: Judge = {
   id: "waiting-for-others",

@@ -1,11 +1,11 @@
 /** Members whose traces show that requests wait for Raft. That is no fault of theirs, unless their own disk is slow. */
-import { namesText } from "../../../../base/errors/advice.js";
-import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.js";
-import { eventsOf, eventsOfLastRun } from "../log-events.js";
-import { latestEpisode, timesOf, type Episode } from "./episodes.js";
-import { msText } from "./figures.js";
-import type { Suspicion } from "./late-leader.js";
-import { isQuickNow } from "./reads.js";
+import { namesText } from "../../../../base/errors/advice.ts";
+import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.ts";
+import { eventsOf, eventsOfLastRun } from "../log-events.ts";
+import { latestEpisode, timesOf, type Episode } from "./episodes.ts";
+import { msText } from "./figures.ts";
+import type { Suspicion } from "./late-leader.ts";
+import { isQuickNow } from "./reads.ts";
 
 const isSerious = ({ seconds }: Episode): boolean => seconds >= 10;
 

@@ -1,9 +1,9 @@
-import { byHand, namesText, quorate } from "../../../../base/errors/advice.js";
-import type { Remedy } from "../../../../base/errors/remedy.js";
-import type { ClusterEvidence } from "../../evidence/cluster-evidence.js";
-import type { Judge } from "../../finding.js";
-import { databasesOf, fillText, hasRoom, raisersOf } from "./fullness.js";
-import { spaceExceeded } from "./wording.js";
+import { byHand, namesText, quorate } from "../../../../base/errors/advice.ts";
+import type { Remedy } from "../../../../base/errors/remedy.ts";
+import type { ClusterEvidence } from "../../evidence/cluster-evidence.ts";
+import type { Judge } from "../../finding.ts";
+import { databasesOf, fillText, hasRoom, raisersOf } from "./fullness.ts";
+import { spaceExceeded } from "./wording.ts";
 
 export const alarmArmed: Judge = {
   id: "alarm-armed",

@@ -1,9 +1,9 @@
 /** What fills a database: free pages, history, or the keys that exist. */
-import type { UsageEvidence } from "../../evidence/api-evidence.js";
-import type { ClusterEvidence } from "../../evidence/cluster-evidence.js";
-import type { Finding } from "../../finding.js";
-import { latestValue } from "../metrics.js";
-import { fullnessOf, type Fullness } from "./fullness.js";
+import type { UsageEvidence } from "../../evidence/api-evidence.ts";
+import type { ClusterEvidence } from "../../evidence/cluster-evidence.ts";
+import type { Finding } from "../../finding.ts";
+import { latestValue } from "../metrics.ts";
+import { fullnessOf, type Fullness } from "./fullness.ts";
 
 export type Filler = "free pages" | "history" | "live data";
 

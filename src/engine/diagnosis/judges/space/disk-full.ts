@@ -1,16 +1,16 @@
-import { byHand } from "../../../../base/errors/advice.js";
-import type { Remedy } from "../../../../base/errors/remedy.js";
-import { size } from "../../../../base/files/size-text.js";
-import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.js";
-import { dataRoom } from "../../../observe/database.js";
-import { freeText } from "../../../observe/disk-room.js";
-import type { MemberDisk } from "../../../observe/member-disk.js";
-import type { Found, Judge } from "../../finding.js";
-import { idleHostOf, isGivenUp, startAgain } from "../ending/cleared.js";
-import { eventsOf, isFollowedBy, isOngoing, lastEvent, spanOf } from "../log-events.js";
-import { showRoom } from "../host-commands.js";
-import { dataDirOf } from "../../site-of.js";
-import { diskThatIs, freeSpace, isDown, mendAlike, waysAround } from "./sick-disks.js";
+import { byHand } from "../../../../base/errors/advice.ts";
+import type { Remedy } from "../../../../base/errors/remedy.ts";
+import { size } from "../../../../base/files/size-text.ts";
+import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.ts";
+import { dataRoom } from "../../../observe/database.ts";
+import { freeText } from "../../../observe/disk-room.ts";
+import type { MemberDisk } from "../../../observe/member-disk.ts";
+import type { Found, Judge } from "../../finding.ts";
+import { idleHostOf, isGivenUp, startAgain } from "../ending/cleared.ts";
+import { eventsOf, isFollowedBy, isOngoing, lastEvent, spanOf } from "../log-events.ts";
+import { showRoom } from "../host-commands.ts";
+import { dataDirOf } from "../../site-of.ts";
+import { diskThatIs, freeSpace, isDown, mendAlike, waysAround } from "./sick-disks.ts";
 
 const nothingBytes = 1 << 20;
 

@@ -1,10 +1,10 @@
 /** What a host shows of a member's disk, although etcd's log has no error about it. */
-import { size } from "../../../../base/files/size-text.js";
-import { diskTrouble } from "../../../observe/disk-room.js";
-import type { Found, Judge } from "../../finding.js";
-import { outageOf, startOf } from "../ending/ending.js";
-import { lastingEnd } from "../ending/runs.js";
-import { diskThatIs, freeSpace, isDown, mendAlike, unwritableDisk, waysAround } from "./sick-disks.js";
+import { size } from "../../../../base/files/size-text.ts";
+import { diskTrouble } from "../../../observe/disk-room.ts";
+import type { Found, Judge } from "../../finding.ts";
+import { outageOf, startOf } from "../ending/ending.ts";
+import { lastingEnd } from "../ending/runs.ts";
+import { diskThatIs, freeSpace, isDown, mendAlike, unwritableDisk, waysAround } from "./sick-disks.ts";
 
 export const diskReadOnly: Judge = {
   id: "disk-read-only",

@@ -1,7 +1,7 @@
-import { share, size } from "../../../../base/files/size-text.js";
-import type { Judge } from "../../finding.js";
-import { contentOf } from "./content.js";
-import { aboutQuota, defragment, shrink, spaceExceeded } from "./wording.js";
+import { share, size } from "../../../../base/files/size-text.ts";
+import type { Judge } from "../../finding.ts";
+import { contentOf } from "./content.ts";
+import { aboutQuota, defragment, shrink, spaceExceeded } from "./wording.ts";
 
 export const freePages: Judge = {
   id: "free-pages",

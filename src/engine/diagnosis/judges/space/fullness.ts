@@ -1,8 +1,8 @@
 /** How near the database files are to their quota. */
-import { size } from "../../../../base/files/size-text.js";
-import type { StatusEvidence } from "../../evidence/api-evidence.js";
-import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.js";
-import { latestValue } from "../metrics.js";
+import { size } from "../../../../base/files/size-text.ts";
+import type { StatusEvidence } from "../../evidence/api-evidence.ts";
+import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.ts";
+import { latestValue } from "../metrics.ts";
 
 export interface Database {
   readonly member: MemberEvidence;

@@ -1,10 +1,10 @@
 /** Whether the history is compacted, and which key has written most of it. */
-import { count } from "../../../../base/errors/count.js";
-import { size } from "../../../../base/files/size-text.js";
-import type { NamedAmountEvidence } from "../../evidence/api-evidence.js";
-import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.js";
-import { latestValue } from "../metrics.js";
-import { keptRevisionsOf, type Content } from "./content.js";
+import { count } from "../../../../base/errors/count.ts";
+import { size } from "../../../../base/files/size-text.ts";
+import type { NamedAmountEvidence } from "../../evidence/api-evidence.ts";
+import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.ts";
+import { latestValue } from "../metrics.ts";
+import { keptRevisionsOf, type Content } from "./content.ts";
 
 /** never, stopped: nothing compacts. running: something does, or is set to. */
 export type Compaction = "never" | "stopped" | "running" | "unknown";

@@ -1,13 +1,13 @@
-import type { Judge } from "../../finding.js";
-import { alarmArmed } from "./alarm-armed.js";
-import { diskFull } from "./disk-full.js";
-import { diskLow, diskReadOnly } from "./disk-state.js";
-import { freePages } from "./free-pages.js";
-import { liveData } from "./live-data.js";
-import { noCompaction } from "./no-compaction.js";
-import { openedFull } from "./opened-full.js";
-import { quotaReached } from "./quota-reached.js";
-import { rewrittenKeys } from "./rewritten-keys.js";
+import type { Judge } from "../../finding.ts";
+import { alarmArmed } from "./alarm-armed.ts";
+import { diskFull } from "./disk-full.ts";
+import { diskLow, diskReadOnly } from "./disk-state.ts";
+import { freePages } from "./free-pages.ts";
+import { liveData } from "./live-data.ts";
+import { noCompaction } from "./no-compaction.ts";
+import { openedFull } from "./opened-full.ts";
+import { quotaReached } from "./quota-reached.ts";
+import { rewrittenKeys } from "./rewritten-keys.ts";
 
 export const spaceJudges: readonly Judge[] = [
   diskFull,

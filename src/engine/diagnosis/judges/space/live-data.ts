@@ -1,11 +1,11 @@
-import { count } from "../../../../base/errors/count.js";
-import { byHand, joined, otherwise, quorate, withFile } from "../../../../base/errors/advice.js";
-import type { Remedy } from "../../../../base/errors/remedy.js";
-import { size } from "../../../../base/files/size-text.js";
-import type { ClusterEvidence } from "../../evidence/cluster-evidence.js";
-import type { Judge } from "../../finding.js";
-import { contentOf } from "./content.js";
-import { aboutQuota, liveSign, shrink, spaceExceeded } from "./wording.js";
+import { count } from "../../../../base/errors/count.ts";
+import { byHand, joined, otherwise, quorate, withFile } from "../../../../base/errors/advice.ts";
+import type { Remedy } from "../../../../base/errors/remedy.ts";
+import { size } from "../../../../base/files/size-text.ts";
+import type { ClusterEvidence } from "../../evidence/cluster-evidence.ts";
+import type { Judge } from "../../finding.ts";
+import { contentOf } from "./content.ts";
+import { aboutQuota, liveSign, shrink, spaceExceeded } from "./wording.ts";
 
 export const liveData: Judge = {
   id: "live-data",

@@ -1,9 +1,9 @@
-import type { ClusterEvidence } from "../../evidence/cluster-evidence.js";
-import type { Judge } from "../../finding.js";
-import { platformOf } from "../../site-of.js";
-import { contentOf, type Content } from "./content.js";
-import { compactionOf, historySigns } from "./history.js";
-import { aboutQuota, liveSign, rewriteSigns, shrink, spaceExceeded } from "./wording.js";
+import type { ClusterEvidence } from "../../evidence/cluster-evidence.ts";
+import type { Judge } from "../../finding.ts";
+import { platformOf } from "../../site-of.ts";
+import { contentOf, type Content } from "./content.ts";
+import { compactionOf, historySigns } from "./history.ts";
+import { aboutQuota, liveSign, rewriteSigns, shrink, spaceExceeded } from "./wording.ts";
 
 export const noCompaction: Judge = {
   id: "no-compaction",

@@ -1,7 +1,7 @@
-import { size } from "../../../../base/files/size-text.js";
-import { byHand } from "../../../../base/errors/advice.js";
-import type { Judge } from "../../finding.js";
-import { eventsOf, eventsOfLastRun, isFollowedBy, spanOf } from "../log-events.js";
+import { size } from "../../../../base/files/size-text.ts";
+import { byHand } from "../../../../base/errors/advice.ts";
+import type { Judge } from "../../finding.ts";
+import { eventsOf, eventsOfLastRun, isFollowedBy, spanOf } from "../log-events.ts";
 
 const defaultQuotaBytes = 2 * 1024 ** 3;
 /** The file grows in steps, so it stops a little below or above the quota. */

@@ -1,11 +1,11 @@
-import { byHand, namesText, onlyIf, otherwise } from "../../../../base/errors/advice.js";
-import { size } from "../../../../base/files/size-text.js";
-import type { MemberEvidence } from "../../evidence/cluster-evidence.js";
-import type { LogEvent } from "../../evidence/log-evidence.js";
-import type { Found, Judge } from "../../finding.js";
-import { eventsOf, isFollowedBy, spanOf } from "../log-events.js";
-import { databasesOf, raisersOf } from "./fullness.js";
-import { spaceExceeded } from "./wording.js";
+import { byHand, namesText, onlyIf, otherwise } from "../../../../base/errors/advice.ts";
+import { size } from "../../../../base/files/size-text.ts";
+import type { MemberEvidence } from "../../evidence/cluster-evidence.ts";
+import type { LogEvent } from "../../evidence/log-evidence.ts";
+import type { Found, Judge } from "../../finding.ts";
+import { eventsOf, isFollowedBy, spanOf } from "../log-events.ts";
+import { databasesOf, raisersOf } from "./fullness.ts";
+import { spaceExceeded } from "./wording.ts";
 
 /** A log has no sizes. While a member can be asked, other judges say what fills the database. */
 export const quotaReached: Judge = {

@@ -1,8 +1,8 @@
-import type { Judge } from "../../finding.js";
-import { platformOf } from "../../site-of.js";
-import { contentOf } from "./content.js";
-import { busiestKey, compactionOf, historySigns, retentionOf } from "./history.js";
-import { aboutQuota, liveSign, rewriteSigns, shrink, spaceExceeded } from "./wording.js";
+import type { Judge } from "../../finding.ts";
+import { platformOf } from "../../site-of.ts";
+import { contentOf } from "./content.ts";
+import { busiestKey, compactionOf, historySigns, retentionOf } from "./history.ts";
+import { aboutQuota, liveSign, rewriteSigns, shrink, spaceExceeded } from "./wording.ts";
 
 export const rewrittenKeys: Judge = {
   id: "rewritten-keys",

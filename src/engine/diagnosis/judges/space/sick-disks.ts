@@ -1,13 +1,13 @@
 /** The disks of a member that are full or read-only, and the ways out of that. */
-import { command, namesText, onlyIf } from "../../../../base/errors/advice.js";
-import type { Remedy } from "../../../../base/errors/remedy.js";
-import { say } from "../../../../platforms/words.js";
-import { diskStateOf, wantedRoom } from "../../../observe/disk-room.js";
-import type { DiskState, MemberDisk } from "../../../observe/member-disk.js";
-import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.js";
-import { dataDirOf, platformOf } from "../../site-of.js";
-import { isLed, namesIn } from "../of-observed.js";
-import { runs } from "../peers/member-state.js";
+import { command, namesText, onlyIf } from "../../../../base/errors/advice.ts";
+import type { Remedy } from "../../../../base/errors/remedy.ts";
+import { say } from "../../../../platforms/words.ts";
+import { diskStateOf, wantedRoom } from "../../../observe/disk-room.ts";
+import type { DiskState, MemberDisk } from "../../../observe/member-disk.ts";
+import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.ts";
+import { dataDirOf, platformOf } from "../../site-of.ts";
+import { isLed, namesIn } from "../of-observed.ts";
+import { runs } from "../peers/member-state.ts";
 
 /** None when its host was not read. */
 export function disksOf(member: MemberEvidence): MemberDisk[] {

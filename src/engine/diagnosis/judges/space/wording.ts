@@ -1,15 +1,15 @@
 /** What the findings about a full database have in common. */
-import { count } from "../../../../base/errors/count.js";
-import { quorateText } from "../../../../base/errors/instructions.js";
-import { withNewRevision } from "../../../../base/errors/new-revision.js";
-import type { Remedy } from "../../../../base/errors/remedy.js";
-import { size } from "../../../../base/files/size-text.js";
-import type { ClusterEvidence } from "../../evidence/cluster-evidence.js";
-import type { Finding } from "../../finding.js";
-import { keptRevisionsOf, keyCountOf, type Content } from "./content.js";
-import { databasesOf, fillText } from "./fullness.js";
-import { invocationIn } from "../../evidence/access.js";
-import { disksOf, freeSpaceOn } from "./sick-disks.js";
+import { count } from "../../../../base/errors/count.ts";
+import { quorateText } from "../../../../base/errors/instructions.ts";
+import { withNewRevision } from "../../../../base/errors/new-revision.ts";
+import type { Remedy } from "../../../../base/errors/remedy.ts";
+import { size } from "../../../../base/files/size-text.ts";
+import type { ClusterEvidence } from "../../evidence/cluster-evidence.ts";
+import type { Finding } from "../../finding.ts";
+import { keptRevisionsOf, keyCountOf, type Content } from "./content.ts";
+import { databasesOf, fillText } from "./fullness.ts";
+import { invocationIn } from "../../evidence/access.ts";
+import { disksOf, freeSpaceOn } from "./sick-disks.ts";
 
 export const spaceExceeded = "mvcc: database space exceeded";
 

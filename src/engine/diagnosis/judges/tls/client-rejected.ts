@@ -1,11 +1,11 @@
 /** Rejected connections that are no fault of the cluster. */
-import { byHand } from "../../../../base/errors/advice.js";
-import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.js";
-import type { LogEvent } from "../../evidence/log-evidence.js";
-import type { Reason } from "../../evidence/log/patterns/peer-failure.js";
-import type { Judge } from "../../finding.js";
-import { eventsOfLastRun, linesIn, ongoingEvents, spanOf } from "../log-events.js";
-import { mayBeOfQuorate } from "./own-handshakes.js";
+import { byHand } from "../../../../base/errors/advice.ts";
+import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.ts";
+import type { LogEvent } from "../../evidence/log-evidence.ts";
+import type { Reason } from "../../evidence/log/patterns/peer-failure.ts";
+import type { Judge } from "../../finding.ts";
+import { eventsOfLastRun, linesIn, ongoingEvents, spanOf } from "../log-events.ts";
+import { mayBeOfQuorate } from "./own-handshakes.ts";
 
 type Fault = readonly [what: string, next: string];
 

@@ -1,8 +1,8 @@
 /** What a rejected handshake, and the lines around it, tell beyond the kind of its error. */
-import { namesText } from "../../../../base/errors/advice.js";
-import type { MemberEvidence } from "../../evidence/cluster-evidence.js";
-import type { LogEvent } from "../../evidence/log-evidence.js";
-import { eventsOf, lastEvent } from "../log-events.js";
+import { namesText } from "../../../../base/errors/advice.ts";
+import type { MemberEvidence } from "../../evidence/cluster-evidence.ts";
+import type { LogEvent } from "../../evidence/log-evidence.ts";
+import { eventsOf, lastEvent } from "../log-events.ts";
 
 export interface CloserFault {
   /** Continues a sentence about the other side. */

@@ -1,14 +1,14 @@
 /** TLS reports an expired CA in the same words as an expired certificate. These judges tell them apart. */
-import { namesText } from "../../../../base/errors/advice.js";
-import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.js";
-import type { Found, Judge } from "../../finding.js";
-import { effectIn, installedOf, isSilent, namesIn } from "../of-observed.js";
-import { isLinked, type FailedLink } from "../peers/failed-links.js";
-import { rejectedForExpiry } from "../peers/handshakes.js";
-import { namesOf, rosterOf } from "../peers/roster.js";
-import { expiredByOwnLog } from "./own-expiry.js";
-import { aboutRefusals, dateIn, refusals, timeText } from "./refusals.js";
-import { expiredSelfMade, isSelfMade } from "./self-made.js";
+import { namesText } from "../../../../base/errors/advice.ts";
+import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.ts";
+import type { Found, Judge } from "../../finding.ts";
+import { effectIn, installedOf, isSilent, namesIn } from "../of-observed.ts";
+import { isLinked, type FailedLink } from "../peers/failed-links.ts";
+import { rejectedForExpiry } from "../peers/handshakes.ts";
+import { namesOf, rosterOf } from "../peers/roster.ts";
+import { expiredByOwnLog } from "./own-expiry.ts";
+import { aboutRefusals, dateIn, refusals, timeText } from "./refusals.ts";
+import { expiredSelfMade, isSelfMade } from "./self-made.ts";
 
 const texts = ["rejected connection", "certificate has expired or is not yet valid"];
 const test = "`openssl x509 -noout -enddate -in FILE` prints the end of the certificate, and of the CA";

@@ -1,17 +1,17 @@
-import type { Judge } from "../../finding.js";
-import { clientRejected, tcpProbe } from "./client-rejected.js";
-import { caExpired, certificateExpired } from "./expiry.js";
-import { tlsFileUnusable } from "./lost-files.js";
+import type { Judge } from "../../finding.ts";
+import { clientRejected, tcpProbe } from "./client-rejected.ts";
+import { caExpired, certificateExpired } from "./expiry.ts";
+import { tlsFileUnusable } from "./lost-files.ts";
 import {
   certificateLacksAddress,
   certificateNotYetValid,
   certificateRefused,
   refusedByPeer,
   unknownAuthority,
-} from "./refused.js";
-import { handshakeRuledOut } from "./ruled-out.js";
-import { sourceAddress } from "./source-address.js";
-import { serverCertificateMisplaced } from "./server-address.js";
+} from "./refused.ts";
+import { handshakeRuledOut } from "./ruled-out.ts";
+import { sourceAddress } from "./source-address.ts";
+import { serverCertificateMisplaced } from "./server-address.ts";
 
 export const tlsJudges: readonly Judge[] = [
   tlsFileUnusable,

@@ -1,11 +1,11 @@
 /** Go demands an extended key usage of every certificate in a chain, and its error does not say which one lacks it. */
-import { byHand, command, namesText, withBlank, restarting } from "../../../../base/errors/advice.js";
-import type { Usage } from "../../../../base/tls/certificate.js";
-import type { CertificateEvidence } from "../../evidence/api-evidence.js";
-import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.js";
-import type { Found, Judge } from "../../finding.js";
-import { eitherSide } from "../peers/handshakes.js";
-import { rosterOf } from "../peers/roster.js";
+import { byHand, command, namesText, withBlank, restarting } from "../../../../base/errors/advice.ts";
+import type { Usage } from "../../../../base/tls/certificate.ts";
+import type { CertificateEvidence } from "../../evidence/api-evidence.ts";
+import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.ts";
+import type { Found, Judge } from "../../finding.ts";
+import { eitherSide } from "../peers/handshakes.ts";
+import { rosterOf } from "../peers/roster.ts";
 
 type Blame = Pick<Found, "what" | "remedies"> & Partial<Pick<Found, "certainty" | "test">>;
 

@@ -1,9 +1,9 @@
 /** A certificate, key or CRL that quorate has installed is gone from its host, or cannot be used. */
-import { byHand, namesText, quorate } from "../../../../base/errors/advice.js";
-import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.js";
-import type { Found, Judge } from "../../finding.js";
-import { hasLostData } from "../ending/data-missing.js";
-import { absence, effectIn, givenMembers, installedOf, isSilent } from "../of-observed.js";
+import { byHand, namesText, quorate } from "../../../../base/errors/advice.ts";
+import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.ts";
+import type { Found, Judge } from "../../finding.ts";
+import { hasLostData } from "../ending/data-missing.ts";
+import { absence, effectIn, givenMembers, installedOf, isSilent } from "../of-observed.ts";
 
 const consequences = [...absence, "file-missing", "unusable-certificate", "certificate-refused", "wrong-scheme"];
 

@@ -1,10 +1,10 @@
 /** What a member's own log shows of the end of its certificate. Most of its lines blame those who connect. */
-import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.js";
-import type { LogEvent } from "../../evidence/log-evidence.js";
-import type { Found } from "../../finding.js";
-import { eventsOfLastRun, ongoingEvents, spanOf } from "../log-events.js";
-import { rejectedForExpiry } from "../peers/handshakes.js";
-import { lackOfQuorum, outageOf } from "../peers/outage.js";
+import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.ts";
+import type { LogEvent } from "../../evidence/log-evidence.ts";
+import type { Found } from "../../finding.ts";
+import { eventsOfLastRun, ongoingEvents, spanOf } from "../log-events.ts";
+import { rejectedForExpiry } from "../peers/handshakes.ts";
+import { lackOfQuorum, outageOf } from "../peers/outage.ts";
 
 /** gRPC waits up to two minutes between its dials. */
 const withinMs = 150_000;

@@ -1,9 +1,9 @@
 /** A member that refuses quorate's certificate logs each attempt, as it would that of any client. */
-import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.js";
-import type { LogEvent } from "../../evidence/log-evidence.js";
-import type { Reason } from "../../evidence/log/patterns/peer-failure.js";
-import { platformOf } from "../../site-of.js";
-import { givenMembers, installedOf, isLed, silentMembers, type SilentMember } from "../of-observed.js";
+import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.ts";
+import type { LogEvent } from "../../evidence/log-evidence.ts";
+import type { Reason } from "../../evidence/log/patterns/peer-failure.ts";
+import { platformOf } from "../../site-of.ts";
+import { givenMembers, installedOf, isLed, silentMembers, type SilentMember } from "../of-observed.ts";
 
 /** Node's codes for the alerts with which a server refuses a client's certificate. */
 const alerts = /^ERR_SSL_.*ALERT_(BAD_CERTIFICATE|CERTIFICATE_|UNKNOWN_CA)/;

@@ -1,9 +1,9 @@
 /** Members that refuse each other's certificates. The one that dials checks first, and logs why. */
-import type { ClusterEvidence } from "../../evidence/cluster-evidence.js";
-import type { Reason } from "../../evidence/log/patterns/peer-failure.js";
-import type { Finding } from "../../finding.js";
-import { failedLinks, linkLine, type FailedLink } from "../peers/failed-links.js";
-import { lackOfQuorum, outageOf, type Outage } from "../peers/outage.js";
+import type { ClusterEvidence } from "../../evidence/cluster-evidence.ts";
+import type { Reason } from "../../evidence/log/patterns/peer-failure.ts";
+import type { Finding } from "../../finding.ts";
+import { failedLinks, linkLine, type FailedLink } from "../peers/failed-links.ts";
+import { lackOfQuorum, outageOf, type Outage } from "../peers/outage.ts";
 
 /** Those that last, or else those that are over. */
 export function refusals(evidence: ClusterEvidence, reason: Reason): FailedLink[] {

@@ -10,18 +10,18 @@ import {
   withBlank,
   withFile,
   restarting,
-} from "../../../../base/errors/advice.js";
-import type { Command, Remedy } from "../../../../base/errors/remedy.js";
-import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.js";
-import { errorsOf, type Reason } from "../../evidence/log/patterns/peer-failure.js";
-import type { Judge } from "../../finding.js";
-import { givenMembers, isSilent, judgeBySight } from "../of-observed.js";
-import { lastingLinks, linkLine, oddOneOut, type FailedLink } from "../peers/failed-links.js";
-import { outageOf } from "../peers/outage.js";
-import { namesOf, placeOf, type Peer } from "../peers/roster.js";
-import { caExpired, certificateExpired } from "./expiry.js";
-import { underUnknownCa } from "./own-handshakes.js";
-import { aboutRefusals, dateIn, refusals, timeText } from "./refusals.js";
+} from "../../../../base/errors/advice.ts";
+import type { Command, Remedy } from "../../../../base/errors/remedy.ts";
+import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.ts";
+import { errorsOf, type Reason } from "../../evidence/log/patterns/peer-failure.ts";
+import type { Judge } from "../../finding.ts";
+import { givenMembers, isSilent, judgeBySight } from "../of-observed.ts";
+import { lastingLinks, linkLine, oddOneOut, type FailedLink } from "../peers/failed-links.ts";
+import { outageOf } from "../peers/outage.ts";
+import { namesOf, placeOf, type Peer } from "../peers/roster.ts";
+import { caExpired, certificateExpired } from "./expiry.ts";
+import { underUnknownCa } from "./own-handshakes.ts";
+import { aboutRefusals, dateIn, refusals, timeText } from "./refusals.ts";
 
 const seeThemAll = withFile(joined("; ", byHand`${quorate("certs")} shows them all`));
 

@@ -1,13 +1,13 @@
 /** Handshakes that the members' own settings rule out. No log shows that while the old connections last. */
-import { byHand, namesText, quorate, withFile, withoutFile } from "../../../../base/errors/advice.js";
-import type { Remedy } from "../../../../base/errors/remedy.js";
-import { canDial, obstacleText, type Dial, type Obstacle } from "../../../../base/tls/can-dial.js";
-import { clientSide, hasTlsAt, memberSide, type Port, type Side } from "../../../../base/tls/side.js";
-import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.js";
-import type { Found, Judge } from "../../finding.js";
-import { lackOfQuorum, outageOf } from "../peers/outage.js";
-import { namesOf } from "../peers/roster.js";
-import { aboutRefusals, refusals } from "./refusals.js";
+import { byHand, namesText, quorate, withFile, withoutFile } from "../../../../base/errors/advice.ts";
+import type { Remedy } from "../../../../base/errors/remedy.ts";
+import { canDial, obstacleText, type Dial, type Obstacle } from "../../../../base/tls/can-dial.ts";
+import { clientSide, hasTlsAt, memberSide, type Port, type Side } from "../../../../base/tls/side.ts";
+import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.ts";
+import type { Found, Judge } from "../../finding.ts";
+import { lackOfQuorum, outageOf } from "../peers/outage.ts";
+import { namesOf } from "../peers/roster.ts";
+import { aboutRefusals, refusals } from "./refusals.ts";
 
 /** Other judges name dates, issuers and addresses, and settings with which etcd does not start. */
 const corrections: Partial<Record<Obstacle["kind"], string>> = {

@@ -1,11 +1,11 @@
 /** The end of the certificates that etcd makes itself, with --auto-tls. Members do not verify them; only clients may. */
-import { namesText } from "../../../../base/errors/advice.js";
-import type { CertificateEvidence } from "../../evidence/api-evidence.js";
-import type { ClusterEvidence } from "../../evidence/cluster-evidence.js";
-import type { Found } from "../../finding.js";
-import { effectIn, isSilent, namesIn } from "../of-observed.js";
-import { rejectedForExpiry } from "../peers/handshakes.js";
-import { timeText } from "./refusals.js";
+import { namesText } from "../../../../base/errors/advice.ts";
+import type { CertificateEvidence } from "../../evidence/api-evidence.ts";
+import type { ClusterEvidence } from "../../evidence/cluster-evidence.ts";
+import type { Found } from "../../finding.ts";
+import { effectIn, isSilent, namesIn } from "../of-observed.ts";
+import { rejectedForExpiry } from "../peers/handshakes.ts";
+import { timeText } from "./refusals.ts";
 
 /** etcd 3.4 to 3.7 give them this name and no other, so they are known also where the flags are not. */
 export const isSelfMade = (certificate: CertificateEvidence | undefined): boolean =>

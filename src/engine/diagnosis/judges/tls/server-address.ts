@@ -1,12 +1,12 @@
 /** quorate may reach a member at another address than its clients do, and so not notice what they do. */
-import { byHand, namesText } from "../../../../base/errors/advice.js";
-import { canDial, obstacleText, type Dial } from "../../../../base/tls/can-dial.js";
-import { clientSide } from "../../../../base/tls/side.js";
-import type { ListedEvidence } from "../../evidence/api-evidence.js";
-import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.js";
-import type { Judge } from "../../finding.js";
-import { placeOf } from "../peers/roster.js";
-import { sideOf } from "./ruled-out.js";
+import { byHand, namesText } from "../../../../base/errors/advice.ts";
+import { canDial, obstacleText, type Dial } from "../../../../base/tls/can-dial.ts";
+import { clientSide } from "../../../../base/tls/side.ts";
+import type { ListedEvidence } from "../../evidence/api-evidence.ts";
+import type { ClusterEvidence, MemberEvidence } from "../../evidence/cluster-evidence.ts";
+import type { Judge } from "../../finding.ts";
+import { placeOf } from "../peers/roster.ts";
+import { sideOf } from "./ruled-out.ts";
 
 export const serverCertificateMisplaced: Judge = {
   id: "server-certificate-misplaced",

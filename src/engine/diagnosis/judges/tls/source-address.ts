@@ -1,14 +1,14 @@
-import { byHand, joined, onlyIf } from "../../../../base/errors/advice.js";
-import type { Remedy } from "../../../../base/errors/remedy.js";
-import type { ClusterEvidence } from "../../evidence/cluster-evidence.js";
-import type { LogEvent } from "../../evidence/log-evidence.js";
-import type { Found, Judge } from "../../finding.js";
-import { ongoingEvents } from "../log-events.js";
-import { installedOf } from "../of-observed.js";
-import { isLinked, lastingLinks, linkLine } from "../peers/failed-links.js";
-import { placeOf, rosterOf, type Peer } from "../peers/roster.js";
-import { aboutRefusals } from "./refusals.js";
-import { known, line } from "../../../../platforms/words.js";
+import { byHand, joined, onlyIf } from "../../../../base/errors/advice.ts";
+import type { Remedy } from "../../../../base/errors/remedy.ts";
+import type { ClusterEvidence } from "../../evidence/cluster-evidence.ts";
+import type { LogEvent } from "../../evidence/log-evidence.ts";
+import type { Found, Judge } from "../../finding.ts";
+import { ongoingEvents } from "../log-events.ts";
+import { installedOf } from "../of-observed.ts";
+import { isLinked, lastingLinks, linkLine } from "../peers/failed-links.ts";
+import { placeOf, rosterOf, type Peer } from "../peers/roster.ts";
+import { aboutRefusals } from "./refusals.ts";
+import { known, line } from "../../../../platforms/words.ts";
 
 /** A peer dials several times a second. An operator who tries a member's certificate is rejected in the same words. */
 const leastLines = 20;

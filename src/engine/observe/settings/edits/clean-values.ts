@@ -1,8 +1,8 @@
 /** What a mistyped value may have been meant to be, by its own text alone. Pure. */
-import { settingValue } from "../../../../cluster-file/flags/kinds.js";
-import { distance, nearest } from "../../../../cluster-file/text/nearest.js";
-import { choicesOf, isNumeric } from "./refused-value.js";
-import { bare } from "./written.js";
+import { settingValue } from "../../../../cluster-file/flags/kinds.ts";
+import { distance, nearest } from "../../../../cluster-file/text/nearest.ts";
+import { choicesOf, isNumeric } from "./refused-value.ts";
+import { bare } from "./written.ts";
 
 /** Without a comment after it, and without stray characters at its ends. */
 export const withoutStrays = (text: string): string =>

@@ -1,14 +1,14 @@
 /** What a member's next start should be like, by its past starts, its data and the member list. Pure. */
-import { distance } from "../../../../cluster-file/text/nearest.js";
-import { areSame, directoriesOf, type Directories } from "../directories.js";
-import { lastStart } from "../last-start.js";
-import { pathFrom } from "../of-command.js";
-import { settingsOf, type Settings } from "../values.js";
-import { cleanValues } from "./clean-values.js";
-import type { NextStart } from "./next-start.js";
-import type { ListedMember, PastStart, SeenPlace, Trial } from "./trial.js";
-import { unheardUrls } from "./unheard.js";
-import { bare } from "./written.js";
+import { distance } from "../../../../cluster-file/text/nearest.ts";
+import { areSame, directoriesOf, type Directories } from "../directories.ts";
+import { lastStart } from "../last-start.ts";
+import { pathFrom } from "../of-command.ts";
+import { settingsOf, type Settings } from "../values.ts";
+import { cleanValues } from "./clean-values.ts";
+import type { NextStart } from "./next-start.ts";
+import type { ListedMember, PastStart, SeenPlace, Trial } from "./trial.ts";
+import { unheardUrls } from "./unheard.ts";
+import { bare } from "./written.ts";
 
 export interface KnownStart extends Omit<PastStart, "logged"> {
   /** Those that it was given, and those that it has reported, among which are defaults. */

@@ -1,6 +1,6 @@
 /** Changes an owner's files in memory, so that the next start can be worked out again. Pure. */
-import type { HostText } from "../../../../adapters/host/host.js";
-import type { LineEdit } from "../../../../base/errors/remedy.js";
+import type { HostText } from "../../../../adapters/host/host.ts";
+import type { LineEdit } from "../../../../base/errors/remedy.ts";
 
 /** unit: also a drop-in. variables: an environment file. configuration: the file of `--config-file`. */
 export type FileForm = "unit" | "variables" | "configuration" | "manifest" | "script";

@@ -1,6 +1,6 @@
 /** The smallest edit of a line that a person can make without doubt about the place. Pure. */
-import type { LineChange, LineEdit } from "../../../../base/errors/remedy.js";
-import type { Line } from "./in-memory.js";
+import type { LineChange, LineEdit } from "../../../../base/errors/remedy.ts";
+import type { Line } from "./in-memory.ts";
 
 /** Edits that make sense only together. An empty one stands for a change that cannot be told. */
 export type Change = readonly LineEdit[];

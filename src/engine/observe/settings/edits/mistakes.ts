@@ -1,15 +1,15 @@
 /** All that is wrong with a start: what would end it, and where it departs from the member's past and the list. Pure. */
-import { everyFlag } from "../../../../cluster-file/flags/lines.js";
-import { areSame, movedText } from "../directories.js";
-import { usualUrls } from "../urls.js";
-import type { Goal } from "./good-start.js";
-import { isUnset, writtenFor, type NextStart } from "./next-start.js";
-import { firstStartRefusals, refusals } from "./refusals.js";
-import { placeOf, syntaxMistakes } from "./syntax-mistakes.js";
-import type { Trial } from "./trial.js";
-import type { Mistake } from "./tried.js";
-import { unheardUrls } from "./unheard.js";
-import { sections, type Written } from "./written.js";
+import { everyFlag } from "../../../../cluster-file/flags/lines.ts";
+import { areSame, movedText } from "../directories.ts";
+import { usualUrls } from "../urls.ts";
+import type { Goal } from "./good-start.ts";
+import { isUnset, writtenFor, type NextStart } from "./next-start.ts";
+import { firstStartRefusals, refusals } from "./refusals.ts";
+import { placeOf, syntaxMistakes } from "./syntax-mistakes.ts";
+import type { Trial } from "./trial.ts";
+import type { Mistake } from "./tried.ts";
+import { unheardUrls } from "./unheard.ts";
+import { sections, type Written } from "./written.ts";
 
 export interface Aim extends Goal {
   readonly trial: Trial;

@@ -1,11 +1,11 @@
 /** The start that a member's files would give after some edits. Pure. */
-import type { LineEdit } from "../../../../base/errors/remedy.js";
-import { definedStart, type DefinedStart } from "../defined-start.js";
-import { hostPathOf } from "../mounts.js";
-import type { Settings } from "../values.js";
-import { filesAfter, linesAfter, type DefinitionFile, type Line } from "./in-memory.js";
-import type { Trial } from "./trial.js";
-import { writtenIn, type Written } from "./written.js";
+import type { LineEdit } from "../../../../base/errors/remedy.ts";
+import { definedStart, type DefinedStart } from "../defined-start.ts";
+import { hostPathOf } from "../mounts.ts";
+import type { Settings } from "../values.ts";
+import { filesAfter, linesAfter, type DefinitionFile, type Line } from "./in-memory.ts";
+import type { Trial } from "./trial.ts";
+import { writtenIn, type Written } from "./written.ts";
 
 export interface NextStart {
   readonly files: readonly DefinitionFile[];

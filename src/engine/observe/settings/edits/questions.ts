@@ -1,11 +1,11 @@
 /** What a trial needs to know of the host beyond the member's files. Paths are those that etcd sees. Pure. */
-import { pathFrom } from "../of-command.js";
-import { cleanValues } from "./clean-values.js";
-import { knownStarts } from "./good-start.js";
-import type { NextStart } from "./next-start.js";
-import { filesRead } from "./refusals.js";
-import type { Trial } from "./trial.js";
-import { bare } from "./written.js";
+import { pathFrom } from "../of-command.ts";
+import { cleanValues } from "./clean-values.ts";
+import { knownStarts } from "./good-start.ts";
+import type { NextStart } from "./next-start.ts";
+import { filesRead } from "./refusals.ts";
+import type { Trial } from "./trial.ts";
+import { bare } from "./written.ts";
 
 /** The files that its flags name, have named, or may be meant to name. @param isWanted chooses among those flags */
 export function filesToSee(

@@ -1,15 +1,15 @@
 /** Why etcd would exit at a start, as far as its settings and its host show that. Pure. */
-import { isAnyAddress, isLoopback } from "../../../../cluster-file/address.js";
-import { isIpHost } from "../../../../cluster-file/any-address.js";
-import { initialMembers } from "../../../../cluster-file/flags/initial-cluster.js";
-import { flagsOf, hasKnownFlags, variableOf } from "../../../../cluster-file/flags/lines.js";
-import { commandLineFlags, isSwitch, unknown } from "../../flags.js";
-import { pathFrom } from "../of-command.js";
-import { urlsIn, urlText, usualUrls } from "../urls.js";
-import { isUnset, type NextStart } from "./next-start.js";
-import { expectedInPlaceOf } from "./refused-value.js";
-import type { Trial } from "./trial.js";
-import type { Mistake } from "./tried.js";
+import { isAnyAddress, isLoopback } from "../../../../cluster-file/address.ts";
+import { isIpHost } from "../../../../cluster-file/any-address.ts";
+import { initialMembers } from "../../../../cluster-file/flags/initial-cluster.ts";
+import { flagsOf, hasKnownFlags, variableOf } from "../../../../cluster-file/flags/lines.ts";
+import { commandLineFlags, isSwitch, unknown } from "../../flags.ts";
+import { pathFrom } from "../of-command.ts";
+import { urlsIn, urlText, usualUrls } from "../urls.ts";
+import { isUnset, type NextStart } from "./next-start.ts";
+import { expectedInPlaceOf } from "./refused-value.ts";
+import type { Trial } from "./trial.ts";
+import type { Mistake } from "./tried.ts";
 
 type Surroundings = Pick<Trial, "version" | "addresses" | "hasFile">;
 

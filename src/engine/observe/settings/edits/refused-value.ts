@@ -1,9 +1,9 @@
 /** The values at which etcd exits. `test/settings/edits/refusals.e2e.test.ts` compares them with the real programs. Pure. */
-import { lineOf } from "../../../../base/versions/versions.js";
-import { booleanOf } from "../../../../cluster-file/flags/gates.js";
-import { settingKind } from "../../../../cluster-file/flags/kinds.js";
-import { isIPv4, isIPv6 } from "../../../../cluster-file/address.js";
-import { isSwitch } from "../../flags.js";
+import { lineOf } from "../../../../base/versions/versions.ts";
+import { booleanOf } from "../../../../cluster-file/flags/gates.ts";
+import { settingKind } from "../../../../cluster-file/flags/kinds.ts";
+import { isIPv4, isIPv6 } from "../../../../cluster-file/address.ts";
+import { isSwitch } from "../../flags.ts";
 
 const duration = /^[-+]?(?:0|(?:(?:\d+\.?\d*|\.\d+)(?:ns|us|µs|ms|s|m|h))+)$/;
 /** Go also reads other bases. */

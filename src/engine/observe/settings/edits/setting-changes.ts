@@ -1,15 +1,15 @@
 /** The changes of settings that may mend a mistake: another value or name, one setting less, or one more. Pure. */
-import { everyFlag, variableOf } from "../../../../cluster-file/flags/lines.js";
-import { canonicalFlagOf, replacedFlagOf, spellingIn } from "../../../../cluster-file/flags/renamed.js";
-import { tlsKeys } from "../../../../cluster-file/flags/tls-keys.js";
-import type { Line } from "./in-memory.js";
-import { changeOf, replacing, type Change } from "./line-edits.js";
-import { writtenAs, type Aim } from "./mistakes.js";
-import type { NextStart } from "./next-start.js";
-import { continues, yamlTypeOf } from "./syntax-mistakes.js";
-import type { Mistake } from "./tried.js";
-import { wantedValues } from "./wanted-values.js";
-import { bare, isComment, isPublic, sections, type Written } from "./written.js";
+import { everyFlag, variableOf } from "../../../../cluster-file/flags/lines.ts";
+import { canonicalFlagOf, replacedFlagOf, spellingIn } from "../../../../cluster-file/flags/renamed.ts";
+import { tlsKeys } from "../../../../cluster-file/flags/tls-keys.ts";
+import type { Line } from "./in-memory.ts";
+import { changeOf, replacing, type Change } from "./line-edits.ts";
+import { writtenAs, type Aim } from "./mistakes.ts";
+import type { NextStart } from "./next-start.ts";
+import { continues, yamlTypeOf } from "./syntax-mistakes.ts";
+import type { Mistake } from "./tried.ts";
+import { wantedValues } from "./wanted-values.ts";
+import { bare, isComment, isPublic, sections, type Written } from "./written.ts";
 
 export function settingChanges(mistake: Mistake, next: NextStart, aim: Aim): Change[] {
   const { kind, word, flags } = mistake;

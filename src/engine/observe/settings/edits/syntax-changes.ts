@@ -1,11 +1,11 @@
 /** The changes of a line's form that may mend a slip. Each is only a guess, until it has been tried. Pure. */
-import { distance, nearest } from "../../../../cluster-file/text/nearest.js";
-import { withoutStrays } from "./clean-values.js";
-import type { Line } from "./in-memory.js";
-import { changeOf, replacing, type Change } from "./line-edits.js";
-import type { NextStart } from "./next-start.js";
-import { continues, directivesIn } from "./syntax-mistakes.js";
-import { bare, isComment, isPublic, type Written } from "./written.js";
+import { distance, nearest } from "../../../../cluster-file/text/nearest.ts";
+import { withoutStrays } from "./clean-values.ts";
+import type { Line } from "./in-memory.ts";
+import { changeOf, replacing, type Change } from "./line-edits.ts";
+import type { NextStart } from "./next-start.ts";
+import { continues, directivesIn } from "./syntax-mistakes.ts";
+import { bare, isComment, isPublic, type Written } from "./written.ts";
 
 export function syntaxChanges(next: NextStart): Change[] {
   const lines = next.lines.flat().filter((line) => !isComment(line));

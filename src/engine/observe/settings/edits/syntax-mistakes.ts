@@ -1,14 +1,14 @@
 /** What keeps systemd, kubelet or etcd from reading a member's files. Pure. */
-import { withLineFeeds } from "../../../../base/files/user-text.js";
-import { syntaxErrorIn, yamlIn } from "../../../../base/files/yaml.js";
-import { configurationFault } from "../../configuration-file.js";
-import { isSwitch } from "../../flags.js";
-import { settingKind } from "../../../../cluster-file/flags/kinds.js";
-import type { Line } from "./in-memory.js";
-import type { NextStart } from "./next-start.js";
-import { isNumeric } from "./refused-value.js";
-import type { Mistake } from "./tried.js";
-import { isComment, sections, type Written } from "./written.js";
+import { withLineFeeds } from "../../../../base/files/user-text.ts";
+import { syntaxErrorIn, yamlIn } from "../../../../base/files/yaml.ts";
+import { configurationFault } from "../../configuration-file.ts";
+import { isSwitch } from "../../flags.ts";
+import { settingKind } from "../../../../cluster-file/flags/kinds.ts";
+import type { Line } from "./in-memory.ts";
+import type { NextStart } from "./next-start.ts";
+import { isNumeric } from "./refused-value.ts";
+import type { Mistake } from "./tried.ts";
+import { isComment, sections, type Written } from "./written.ts";
 
 export const placeOf = (line: Line | undefined): Mistake["at"] =>
   line?.number === undefined ? undefined : { path: line.path, line: line.number };

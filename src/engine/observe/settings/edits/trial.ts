@@ -1,10 +1,10 @@
 /** What a trial of edits is given. Types only. */
-import type { DataFact } from "../../../../adapters/host/host.js";
-import type { Directories } from "../directories.js";
-import type { Mount } from "../mounts.js";
-import type { Definition, LoggedStart } from "../reading.js";
-import type { Settings } from "../values.js";
-import type { DefinitionFile } from "./in-memory.js";
+import type { DataFact } from "../../../../adapters/host/host.ts";
+import type { Directories } from "../directories.ts";
+import type { Mount } from "../mounts.ts";
+import type { Definition, LoggedStart } from "../reading.ts";
+import type { Settings } from "../values.ts";
+import type { DefinitionFile } from "./in-memory.ts";
 
 export interface Trial {
   /** All that the definition has, or may be meant to have. */

@@ -1,5 +1,5 @@
 /** What a trial of edits finds. Types only, and without Node's, since they are a part of the evidence. */
-import type { LineEdit } from "../../../../base/errors/remedy.js";
+import type { LineEdit } from "../../../../base/errors/remedy.ts";
 
 export interface Mistake {
   readonly kind: MistakeKind;

@@ -2,15 +2,15 @@
  * Finds the edits after which a member starts as it did when it last served. Each is made in memory, and is kept only if
  * the next start then has fewer mistakes. So no edit leads back to an earlier state. Pure.
  */
-import type { LineEdit } from "../../../../base/errors/remedy.js";
-import { goalOf } from "./good-start.js";
-import { inWorkingOrder } from "./in-memory.js";
-import { mistakesIn, type Aim } from "./mistakes.js";
-import { nextStartAfter, type NextStart } from "./next-start.js";
-import { settingChanges } from "./setting-changes.js";
-import { syntaxChanges } from "./syntax-changes.js";
-import type { Trial } from "./trial.js";
-import type { Mistake, MistakeKind, TriedEdits } from "./tried.js";
+import type { LineEdit } from "../../../../base/errors/remedy.ts";
+import { goalOf } from "./good-start.ts";
+import { inWorkingOrder } from "./in-memory.ts";
+import { mistakesIn, type Aim } from "./mistakes.ts";
+import { nextStartAfter, type NextStart } from "./next-start.ts";
+import { settingChanges } from "./setting-changes.ts";
+import { syntaxChanges } from "./syntax-changes.ts";
+import type { Trial } from "./trial.ts";
+import type { Mistake, MistakeKind, TriedEdits } from "./tried.ts";
 
 const mostRounds = 30;
 const mostChanges = 400;

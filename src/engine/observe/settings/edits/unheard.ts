@@ -1,9 +1,9 @@
 /** The URLs at which peers and clients dial a member, and at which it would not listen. Pure. */
-import { isAnyAddress, isLoopback } from "../../../../cluster-file/address.js";
-import type { Url } from "../../../../cluster-file/resolve/endpoint.js";
-import { urlsIn, urlText } from "../urls.js";
-import type { Settings } from "../values.js";
-import type { ListedMember, Trial } from "./trial.js";
+import { isAnyAddress, isLoopback } from "../../../../cluster-file/address.ts";
+import type { Url } from "../../../../cluster-file/resolve/endpoint.ts";
+import { urlsIn, urlText } from "../urls.ts";
+import type { Settings } from "../values.ts";
+import type { ListedMember, Trial } from "./trial.ts";
 
 export interface Unheard {
   readonly listener: "listen-client-urls" | "listen-peer-urls";

@@ -1,14 +1,14 @@
 /** The values that a flag at fault may be meant to have, by the member's past, the member list and its host. Pure. */
-import { isAnyAddress, isLoopback, urlOf } from "../../../../cluster-file/address.js";
-import { isIpHost } from "../../../../cluster-file/any-address.js";
-import { initialMembers } from "../../../../cluster-file/flags/initial-cluster.js";
-import { distance } from "../../../../cluster-file/text/nearest.js";
-import { urlsIn, urlText } from "../urls.js";
-import { cleanValues } from "./clean-values.js";
-import type { Aim } from "./mistakes.js";
-import type { NextStart } from "./next-start.js";
-import { canListenAt, listenFlags } from "./refusals.js";
-import { bare } from "./written.js";
+import { isAnyAddress, isLoopback, urlOf } from "../../../../cluster-file/address.ts";
+import { isIpHost } from "../../../../cluster-file/any-address.ts";
+import { initialMembers } from "../../../../cluster-file/flags/initial-cluster.ts";
+import { distance } from "../../../../cluster-file/text/nearest.ts";
+import { urlsIn, urlText } from "../urls.ts";
+import { cleanValues } from "./clean-values.ts";
+import type { Aim } from "./mistakes.ts";
+import type { NextStart } from "./next-start.ts";
+import { canListenAt, listenFlags } from "./refusals.ts";
+import { bare } from "./written.ts";
 
 /** @param present as it is written; "" for a flag that is missing @returns the likeliest first */
 export function wantedValues(flag: string, present: string, next: NextStart, aim: Aim): string[] {

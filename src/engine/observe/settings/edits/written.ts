@@ -1,9 +1,9 @@
 /** Where an owner's files have etcd's settings, also those that are misspelt or that no start would get. Pure. */
-import { everyFlag, variableOf } from "../../../../cluster-file/flags/lines.js";
-import { tlsKeys } from "../../../../cluster-file/flags/tls-keys.js";
-import { nearest } from "../../../../cluster-file/text/nearest.js";
-import { byText } from "../../by-text.js";
-import type { Line } from "./in-memory.js";
+import { everyFlag, variableOf } from "../../../../cluster-file/flags/lines.ts";
+import { tlsKeys } from "../../../../cluster-file/flags/tls-keys.ts";
+import { nearest } from "../../../../cluster-file/text/nearest.ts";
+import { byText } from "../../by-text.ts";
+import type { Line } from "./in-memory.ts";
 
 /** The columns of a line, from 0 and without the end. */
 export interface Span {

@@ -1,12 +1,12 @@
 /** The container of etcd that a unit runs, whether it exists at present or not. Pure. */
-import type { ContainerFact, EtcdRunners, ProcessFact, Reachable } from "../../../../adapters/host/host.js";
-import { isProxy, runsEtcd } from "../../../../cluster-file/runs-etcd.js";
-import { unknown, type Command } from "../../../../engine/observe/flags.js";
-import type { DiscoveredMember, Supervisor, UnitContainer } from "../discovered-member.js";
-import { sectionOf } from "../stopped-unit.js";
-import { isSet, mountsOf, optionOf, publishedBy, valuesOf, variablesOf, wordsOf } from "./run-command.js";
-import { engineCommandsOf, type UnitCommand } from "./unit-commands.js";
-import type { Mount } from "../../../../engine/observe/settings/mounts.js";
+import type { ContainerFact, EtcdRunners, ProcessFact, Reachable } from "../../../../adapters/host/host.ts";
+import { isProxy, runsEtcd } from "../../../../cluster-file/runs-etcd.ts";
+import { unknown, type Command } from "../../../../engine/observe/flags.ts";
+import type { DiscoveredMember, Supervisor, UnitContainer } from "../discovered-member.ts";
+import { sectionOf } from "../stopped-unit.ts";
+import { isSet, mountsOf, optionOf, publishedBy, valuesOf, variablesOf, wordsOf } from "./run-command.ts";
+import { engineCommandsOf, type UnitCommand } from "./unit-commands.ts";
+import type { Mount } from "../../../../engine/observe/settings/mounts.ts";
 
 type Texts = Readonly<Record<string, string>>;
 type Observed = Pick<Reachable, "processes" | "service">;

@@ -1,8 +1,8 @@
 /** A command line of docker or podman that makes or starts a container. Pure; see docker-run(1), podman-run(1). */
 import { posix } from "node:path";
-import type { PublishedPorts } from "../../../../adapters/host/host.js";
-import { tidy } from "../../../../cluster-file/spec.js";
-import { unknown } from "../../../../engine/observe/flags.js";
+import type { PublishedPorts } from "../../../../adapters/host/host.ts";
+import { tidy } from "../../../../cluster-file/spec.ts";
+import { unknown } from "../../../../engine/observe/flags.ts";
 
 type Variables = Readonly<Record<string, string>>;
 

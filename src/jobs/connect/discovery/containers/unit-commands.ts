@@ -1,8 +1,8 @@
 /** The commands of docker and podman that a unit runs: itself, in `sh -c`, or in a script. Pure. */
-import { startedBy, type serviceSection } from "../../../../adapters/host/places/systemd/unit-file.js";
-import type { Command } from "../../../../engine/observe/flags.js";
-import { commandsInScript } from "../../../../engine/observe/start-script.js";
-import { engineCommandIn, type EngineCommand } from "./run-command.js";
+import { startedBy, type serviceSection } from "../../../../adapters/host/places/systemd/unit-file.ts";
+import type { Command } from "../../../../engine/observe/flags.ts";
+import { commandsInScript } from "../../../../engine/observe/start-script.ts";
+import { engineCommandIn, type EngineCommand } from "./run-command.ts";
 
 type Texts = Readonly<Record<string, string>>;
 

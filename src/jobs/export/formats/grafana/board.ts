@@ -1,5 +1,5 @@
 /** A Grafana board for all clusters, with variables for the data source and the cluster. */
-import { etcd, percentile, perCluster, perMember } from "../prometheus/rule.js";
+import { etcd, percentile, perCluster, perMember } from "../prometheus/rule.ts";
 
 interface BoardPanel {
   readonly title: string;

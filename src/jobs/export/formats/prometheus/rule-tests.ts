@@ -1,6 +1,6 @@
 /** The unit tests of the alert rules, in the format of `promtool test rules`. */
-import type { AlertRule, Series } from "./rule.js";
-import { alertRules, annotationsOf } from "./rules.js";
+import type { AlertRule, Series } from "./rule.ts";
+import { alertRules, annotationsOf } from "./rules.ts";
 
 type Labels = Readonly<Record<string, string>>;
 

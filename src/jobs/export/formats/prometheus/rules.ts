@@ -1,12 +1,12 @@
 /** All alert rules, and the file from which Prometheus reads them. */
-import type { AlertRule } from "./rule.js";
-import { availabilityRules } from "./rules/availability.js";
-import { dataRules } from "./rules/data.js";
-import { hostRules } from "./rules/host.js";
-import { memberRules } from "./rules/member.js";
-import { serveRules } from "./rules/serve.js";
-import { spaceRules } from "./rules/space.js";
-import { speedRules } from "./rules/speed.js";
+import type { AlertRule } from "./rule.ts";
+import { availabilityRules } from "./rules/availability.ts";
+import { dataRules } from "./rules/data.ts";
+import { hostRules } from "./rules/host.ts";
+import { memberRules } from "./rules/member.ts";
+import { serveRules } from "./rules/serve.ts";
+import { spaceRules } from "./rules/space.ts";
+import { speedRules } from "./rules/speed.ts";
 
 export const alertRules: readonly AlertRule[] = [
   availabilityRules,

@@ -1,6 +1,6 @@
 /** The configuration with which Prometheus scrapes the members and `quorate serve`. */
-import type { MemberSpec, Spec } from "../../../../cluster-file/spec.js";
-import type { ClientIdentity } from "../../../../adapters/pki/authority.js";
+import type { MemberSpec, Spec } from "../../../../cluster-file/spec.ts";
+import type { ClientIdentity } from "../../../../adapters/pki/authority.ts";
 
 /** How Prometheus reaches `quorate serve`. Paths are those on the machine of Prometheus. */
 export interface ServeTarget {

@@ -1,12 +1,12 @@
 /** A helper container beside a member: on its volumes, or as a relay in its network. */
 import { posix } from "node:path";
-import type { RelayContainer } from "../relay.js";
-import type { HelperRequest } from "../runtime.js";
-import { helperCommand, helperName } from "../volume-shell.js";
-import type { Engine } from "./engine.js";
-import { inspect } from "./inspect.js";
-import { isHelper, isRunning, labelOptions, nameOf, type Inspected } from "./inspected.js";
-import { helperWays } from "./tool-images.js";
+import type { RelayContainer } from "../relay.ts";
+import type { HelperRequest } from "../runtime.ts";
+import { helperCommand, helperName } from "../volume-shell.ts";
+import type { Engine } from "./engine.ts";
+import { inspect } from "./inspect.ts";
+import { isHelper, isRunning, labelOptions, nameOf, type Inspected } from "./inspected.ts";
+import { helperWays } from "./tool-images.ts";
 
 /** To signal another user's process, and to enter its namespaces. `--privileged` fails where the engine lacks any right. */
 const privileges = [

@@ -1,9 +1,9 @@
 /** Which of an engine's containers are members of etcd, and why the others are not. Pure. */
-import { isProxy, runsEtcd, whyNoMember } from "../../../../../cluster-file/runs-etcd.js";
-import { fieldsOf } from "../../../observe/observe-sections.js";
-import type { PassedOver } from "../container.js";
-import { commandOf, type Inspected } from "./inspected.js";
-import { containersOf, groupOf, lastingNameIn } from "./tasks.js";
+import { isProxy, runsEtcd, whyNoMember } from "../../../../../cluster-file/runs-etcd.ts";
+import { fieldsOf } from "../../../observe/observe-sections.ts";
+import type { PassedOver } from "../container.ts";
+import { commandOf, type Inspected } from "./inspected.ts";
+import { containersOf, groupOf, lastingNameIn } from "./tasks.ts";
 
 export const showsEtcd = (one: Inspected): boolean =>
   runsEtcd(one.Config.Image, commandOf(one), fieldsOf(one.Config.Env ?? [], "="));

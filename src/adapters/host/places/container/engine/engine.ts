@@ -1,13 +1,13 @@
 /** docker or podman, on this machine or through ssh. Both have the same commands. */
 import { spawn, type ChildProcessWithoutNullStreams } from "node:child_process";
-import { QuorateError } from "../../../../../base/errors/errors.js";
-import { repeating } from "../../../../../base/errors/advice.js";
-import type { EngineAccess } from "../../../../../cluster-file/workload.js";
-import { quote } from "../../../quote.js";
-import { shellScript } from "../../../shell-script.js";
-import type { Shell } from "../../../shell.js";
-import { openSshProgram, openSshShell } from "../../../ssh/ssh-host.js";
-import { missing, openShellBy, programTimeoutMs, runProgram, type Ended } from "../program.js";
+import { QuorateError } from "../../../../../base/errors/errors.ts";
+import { repeating } from "../../../../../base/errors/advice.ts";
+import type { EngineAccess } from "../../../../../cluster-file/workload.ts";
+import { quote } from "../../../quote.ts";
+import { shellScript } from "../../../shell-script.ts";
+import type { Shell } from "../../../shell.ts";
+import { openSshProgram, openSshShell } from "../../../ssh/ssh-host.ts";
+import { missing, openShellBy, programTimeoutMs, runProgram, type Ended } from "../program.ts";
 
 export class Engine {
   readonly access: EngineAccess;

@@ -1,23 +1,23 @@
 /** Finds the containers of Docker and Podman that run etcd, also those that are stopped. */
 import { hostname } from "node:os";
-import { QuorateError } from "../../../../../base/errors/errors.js";
-import { usualHelperImage } from "../../../../../cluster-file/busybox-image.js";
-import type { ComposeProject } from "../../../../../cluster-file/compose-project.js";
-import { tidy } from "../../../../../cluster-file/spec.js";
-import type { SwarmTask } from "../../../../../cluster-file/swarm-task.js";
-import type { EngineAccess } from "../../../../../cluster-file/workload.js";
-import { fieldsOf } from "../../../observe/observe-sections.js";
-import type { FoundContainer, PassedOver } from "../container.js";
-import { missing, type Ended } from "../program.js";
-import { linesIn } from "../runtime.js";
-import { Engine } from "./engine.js";
-import { commandOf, inspectedIn, isHelper, isRunning, nameOf, type Inspected } from "./inspected.js";
-import { chooseMembers, showsEtcd } from "./choose-members.js";
-import { readServices, readTasks } from "./read-swarm.js";
-import { movedTo } from "./swarm-objects.js";
-import { readInside } from "./beside-member.js";
-import { groupOf, lastingMounts, lastingNameIn, taskOf } from "./tasks.js";
-import { partWithStart } from "../start-log.js";
+import { QuorateError } from "../../../../../base/errors/errors.ts";
+import { usualHelperImage } from "../../../../../cluster-file/busybox-image.ts";
+import type { ComposeProject } from "../../../../../cluster-file/compose-project.ts";
+import { tidy } from "../../../../../cluster-file/spec.ts";
+import type { SwarmTask } from "../../../../../cluster-file/swarm-task.ts";
+import type { EngineAccess } from "../../../../../cluster-file/workload.ts";
+import { fieldsOf } from "../../../observe/observe-sections.ts";
+import type { FoundContainer, PassedOver } from "../container.ts";
+import { missing, type Ended } from "../program.ts";
+import { linesIn } from "../runtime.ts";
+import { Engine } from "./engine.ts";
+import { commandOf, inspectedIn, isHelper, isRunning, nameOf, type Inspected } from "./inspected.ts";
+import { chooseMembers, showsEtcd } from "./choose-members.ts";
+import { readServices, readTasks } from "./read-swarm.ts";
+import { movedTo } from "./swarm-objects.ts";
+import { readInside } from "./beside-member.ts";
+import { groupOf, lastingMounts, lastingNameIn, taskOf } from "./tasks.ts";
+import { partWithStart } from "../start-log.ts";
 
 export interface EngineSearch {
   /** The newest first. */

@@ -1,10 +1,10 @@
 /** Reads containers by their names. */
-import { lastingNameOf } from "../../../../../cluster-file/swarm-task.js";
-import type { EnginePlace } from "../../../../../cluster-file/workload.js";
-import { linesIn } from "../runtime.js";
-import type { Engine } from "./engine.js";
-import { inspectedIn, type Inspected } from "./inspected.js";
-import { taskLabel } from "./tasks.js";
+import { lastingNameOf } from "../../../../../cluster-file/swarm-task.ts";
+import type { EnginePlace } from "../../../../../cluster-file/workload.ts";
+import { linesIn } from "../runtime.ts";
+import type { Engine } from "./engine.ts";
+import { inspectedIn, type Inspected } from "./inspected.ts";
+import { taskLabel } from "./tasks.ts";
 
 /** For a task of Swarm, all containers that the engine has under its lasting name. */
 export async function inspectPlaces(engine: Engine, places: readonly EnginePlace[]): Promise<readonly Inspected[]> {

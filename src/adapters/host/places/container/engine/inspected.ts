@@ -1,9 +1,9 @@
 /** The fields of `inspect` in which docker and podman agree, and what they say. Pure. */
-import { jsonIn } from "../../../../../base/files/json.js";
-import type { ContainerState } from "../container.js";
-import type { PublishedPorts, StopEffect } from "../../../host.js";
-import { lastingMs } from "../runtime.js";
-import { labelIn, unconfinedType } from "../selinux.js";
+import { jsonIn } from "../../../../../base/files/json.ts";
+import type { ContainerState } from "../container.ts";
+import type { PublishedPorts, StopEffect } from "../../../host.ts";
+import { lastingMs } from "../runtime.ts";
+import { labelIn, unconfinedType } from "../selinux.ts";
 
 export interface Inspected {
   readonly Name: string;

@@ -1,9 +1,9 @@
 /** The machine of an engine, which a variable or a context may name. Its loopback and its networks are not ours. */
 import { hostname, networkInterfaces } from "node:os";
-import { isLoopback } from "../../../../../cluster-file/address.js";
-import { openSshShell } from "../../../ssh/ssh-host.js";
-import type { SshTarget } from "../../../ssh/ssh-target.js";
-import type { Engine } from "./engine.js";
+import { isLoopback } from "../../../../../cluster-file/address.ts";
+import { openSshShell } from "../../../ssh/ssh-host.ts";
+import type { SshTarget } from "../../../ssh/ssh-target.ts";
+import type { Engine } from "./engine.ts";
 
 export type EngineLocation =
   | { readonly reach: "here" }

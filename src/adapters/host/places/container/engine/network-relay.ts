@@ -1,13 +1,13 @@
 /** The relay in a container's network. Each start of the container has a new network, and so needs another helper. */
-import { QuorateError } from "../../../../../base/errors/errors.js";
-import { digestOf } from "../../../../../base/files/digest.js";
-import { Relay, relayRequest } from "../relay.js";
-import { linesIn } from "../runtime.js";
-import { helperName } from "../volume-shell.js";
-import type { Engine } from "./engine.js";
-import { helperContainer } from "./beside-member.js";
-import type { Inspected } from "./inspected.js";
-import type { Way } from "./way.js";
+import { QuorateError } from "../../../../../base/errors/errors.ts";
+import { digestOf } from "../../../../../base/files/digest.ts";
+import { Relay, relayRequest } from "../relay.ts";
+import { linesIn } from "../runtime.ts";
+import { helperName } from "../volume-shell.ts";
+import type { Engine } from "./engine.ts";
+import { helperContainer } from "./beside-member.ts";
+import type { Inspected } from "./inspected.ts";
+import type { Way } from "./way.ts";
 
 export class NetworkRelay {
   readonly #engine: Engine;

@@ -1,25 +1,25 @@
 /** The members' containers of Docker or Podman. */
-import { QuorateError } from "../../../../../base/errors/errors.js";
-import { again, byHand } from "../../../../../base/errors/advice.js";
-import type { ContainerPlace, EngineAccess, EnginePlace } from "../../../../../cluster-file/workload.js";
-import type { HostLine } from "../../../host.js";
-import { openTunnel, type Port, type Tunnel } from "../../../ssh/tunnel.js";
-import type { ContainerState } from "../container.js";
-import type { Ended } from "../program.js";
-import { linesIn, maxAge, notRunning, SharedReading } from "../runtime.js";
-import type { HelperContainer, HelperRequest, OpenedContainer } from "../runtime.js";
-import { Engine } from "./engine.js";
-import { helperContainer } from "./beside-member.js";
-import { inspectPlaces } from "./inspect.js";
-import { hasHostNetwork, isRunning, nameOf, type Inspected } from "./inspected.js";
-import { machineOf, type EngineMachine } from "./machine.js";
-import { NetworkRelay } from "./network-relay.js";
-import { plainRunner } from "./plain-runner.js";
-import type { MemberContainers, Runner } from "./runner.js";
-import { SwarmRunner } from "./swarm-runner.js";
-import { containersOf, hasRun } from "./tasks.js";
-import { wayTo, type Listener, type Way } from "./way.js";
-import { isProhibited, prohibitionError } from "../../../ssh/prohibition.js";
+import { QuorateError } from "../../../../../base/errors/errors.ts";
+import { again, byHand } from "../../../../../base/errors/advice.ts";
+import type { ContainerPlace, EngineAccess, EnginePlace } from "../../../../../cluster-file/workload.ts";
+import type { HostLine } from "../../../host.ts";
+import { openTunnel, type Port, type Tunnel } from "../../../ssh/tunnel.ts";
+import type { ContainerState } from "../container.ts";
+import type { Ended } from "../program.ts";
+import { linesIn, maxAge, notRunning, SharedReading } from "../runtime.ts";
+import type { HelperContainer, HelperRequest, OpenedContainer } from "../runtime.ts";
+import { Engine } from "./engine.ts";
+import { helperContainer } from "./beside-member.ts";
+import { inspectPlaces } from "./inspect.ts";
+import { hasHostNetwork, isRunning, nameOf, type Inspected } from "./inspected.ts";
+import { machineOf, type EngineMachine } from "./machine.ts";
+import { NetworkRelay } from "./network-relay.ts";
+import { plainRunner } from "./plain-runner.ts";
+import type { MemberContainers, Runner } from "./runner.ts";
+import { SwarmRunner } from "./swarm-runner.ts";
+import { containersOf, hasRun } from "./tasks.ts";
+import { wayTo, type Listener, type Way } from "./way.ts";
+import { isProhibited, prohibitionError } from "../../../ssh/prohibition.ts";
 
 export interface EngineOptions {
   readonly listenersAt: (place: EnginePlace) => readonly Listener[];

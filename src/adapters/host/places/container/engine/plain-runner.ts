@@ -1,7 +1,7 @@
 /** Stops and starts a container that the engine itself keeps running. */
-import type { Engine } from "./engine.js";
-import { stateOf } from "./inspected.js";
-import type { Runner } from "./runner.js";
+import type { Engine } from "./engine.ts";
+import { stateOf } from "./inspected.ts";
+import type { Runner } from "./runner.ts";
 
 export function plainRunner(engine: Engine, name: string): Runner {
   let isMeantToRun = false;

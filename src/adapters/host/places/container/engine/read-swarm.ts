@@ -1,8 +1,8 @@
 /** Asks Swarm about services and their tasks. Only a manager answers. */
-import { jsonIn } from "../../../../../base/files/json.js";
-import { linesIn } from "../runtime.js";
-import type { Engine } from "./engine.js";
-import type { ServiceObject, Task } from "./swarm-objects.js";
+import { jsonIn } from "../../../../../base/files/json.ts";
+import { linesIn } from "../runtime.ts";
+import type { Engine } from "./engine.ts";
+import type { ServiceObject, Task } from "./swarm-objects.ts";
 
 /** `inspect` fails when one of them is gone, and still prints the others. */
 async function inspectAll<T>(engine: Engine, type: string, names: readonly string[]): Promise<T[]> {

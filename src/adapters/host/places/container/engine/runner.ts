@@ -1,6 +1,6 @@
 /** Who runs a member's container: the engine itself, or Swarm. Types only. */
-import type { ContainerState } from "../container.js";
-import type { Inspected } from "./inspected.js";
+import type { ContainerState } from "../container.ts";
+import type { Inspected } from "./inspected.ts";
 
 /** A member's containers, the present one first. Only a task of Swarm has earlier ones. */
 export type MemberContainers = readonly [Inspected, ...Inspected[]];

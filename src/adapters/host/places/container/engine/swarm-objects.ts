@@ -1,7 +1,7 @@
 /** What a manager of Swarm says about a service, and whether that service can be stopped for a repair. Pure. */
-import { adviceWord, again, byHand, joined } from "../../../../../base/errors/advice.js";
-import { QuorateError } from "../../../../../base/errors/errors.js";
-import { stoppingConstraint } from "../../../../../cluster-file/swarm-task.js";
+import { adviceWord, again, byHand, joined } from "../../../../../base/errors/advice.ts";
+import { QuorateError } from "../../../../../base/errors/errors.ts";
+import { stoppingConstraint } from "../../../../../cluster-file/swarm-task.ts";
 
 interface Placed {
   readonly Placement?: { readonly Constraints?: readonly string[] | null } | null;

@@ -2,17 +2,17 @@
  * Stops and starts a member through its service, since Swarm replaces a container that ends. The stop is a constraint
  * that no node meets. Scaling to 0 would delete the containers, by which a second run finds the member.
  */
-import { jsonIn } from "../../../../../base/files/json.js";
-import { stoppingConstraint } from "../../../../../cluster-file/swarm-task.js";
-import type { ContainerState } from "../container.js";
-import { lastingMs, linesIn, SharedReading } from "../runtime.js";
-import type { Engine } from "./engine.js";
-import { isRunning, nameOf, stateOf } from "./inspected.js";
-import { readServices, readTasks } from "./read-swarm.js";
-import type { MemberContainers, Runner } from "./runner.js";
-import { hasComeToRest, isHeld, stopRefusal, workerRefusal } from "./swarm-objects.js";
-import type { ServiceObject, SwarmInfo, SwarmNode } from "./swarm-objects.js";
-import { failuresIn, hasRun } from "./tasks.js";
+import { jsonIn } from "../../../../../base/files/json.ts";
+import { stoppingConstraint } from "../../../../../cluster-file/swarm-task.ts";
+import type { ContainerState } from "../container.ts";
+import { lastingMs, linesIn, SharedReading } from "../runtime.ts";
+import type { Engine } from "./engine.ts";
+import { isRunning, nameOf, stateOf } from "./inspected.ts";
+import { readServices, readTasks } from "./read-swarm.ts";
+import type { MemberContainers, Runner } from "./runner.ts";
+import { hasComeToRest, isHeld, stopRefusal, workerRefusal } from "./swarm-objects.ts";
+import type { ServiceObject, SwarmInfo, SwarmNode } from "./swarm-objects.ts";
+import { failuresIn, hasRun } from "./tasks.ts";
 
 /** Milliseconds for which the reading of a service serves a member that does not run. */
 const restAgeMs = 200;

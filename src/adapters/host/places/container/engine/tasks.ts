@@ -1,7 +1,7 @@
 /** What the containers that Swarm has made for a member say about it. Swarm keeps the last few. Pure. */
-import { lastingName, taskNamed, type SwarmTask } from "../../../../../cluster-file/swarm-task.js";
-import { lastingMs } from "../runtime.js";
-import { isRunning, nameOf, type Inspected } from "./inspected.js";
+import { lastingName, taskNamed, type SwarmTask } from "../../../../../cluster-file/swarm-task.ts";
+import { lastingMs } from "../runtime.ts";
+import { isRunning, nameOf, type Inspected } from "./inspected.ts";
 
 export const taskLabel = "com.docker.swarm.task.id";
 

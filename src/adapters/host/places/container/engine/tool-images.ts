@@ -1,5 +1,5 @@
 /** What a helper container is made of. Pure. */
-import { usualHelperImage } from "../../../../../cluster-file/busybox-image.js";
+import { usualHelperImage } from "../../../../../cluster-file/busybox-image.ts";
 
 /** An image, and the options of `run` that it needs. */
 export interface HelperWay {

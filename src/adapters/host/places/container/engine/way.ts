@@ -1,7 +1,7 @@
 /** How a port of a container is reached: at an address of the engine's machine, or through a relay. Pure. */
-import { isLoopback } from "../../../../../cluster-file/address.js";
-import { hasHostNetwork, publishedPorts, type Inspected } from "./inspected.js";
-import type { EngineMachine } from "./machine.js";
+import { isLoopback } from "../../../../../cluster-file/address.ts";
+import { hasHostNetwork, publishedPorts, type Inspected } from "./inspected.ts";
+import type { EngineMachine } from "./machine.ts";
 
 /** A port inside of a container. */
 export interface Listener {

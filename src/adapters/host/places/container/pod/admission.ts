@@ -1,8 +1,8 @@
 /** Creates a pod of quorate in a form that the namespace's quota, limits and policies admit. */
-import { QuorateError } from "../../../../../base/errors/errors.js";
-import { jsonIn } from "../../../../../base/files/json.js";
-import { serverAnswerIn, type Kubectl } from "./kubectl.js";
-import type { Pod } from "./objects.js";
+import { QuorateError } from "../../../../../base/errors/errors.ts";
+import { jsonIn } from "../../../../../base/files/json.ts";
+import { serverAnswerIn, type Kubectl } from "./kubectl.ts";
+import type { Pod } from "./objects.ts";
 
 /**
  * In the order in which to try them. A limit of CPU slows every transfer, but a quota may demand one. The last is for a

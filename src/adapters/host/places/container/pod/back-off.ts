@@ -2,7 +2,7 @@
  * How long kubelet, with its default settings, may wait before it starts a container again. It keeps one back-off for
  * each name of the container's image, and the pod's status has only the sum of the restarts. Pure.
  */
-import type { ContainerStatus } from "./objects.js";
+import type { ContainerStatus } from "./objects.ts";
 
 const firstMs = 10_000;
 const longestMs = 300_000;

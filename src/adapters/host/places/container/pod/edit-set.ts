@@ -1,23 +1,23 @@
 /** Reads and changes a StatefulSet for a migration, and keeps the migration's record in a Secret beside it. */
-import { count } from "../../../../../base/errors/count.js";
-import { invariant, QuorateError } from "../../../../../base/errors/errors.js";
-import { jsonIn } from "../../../../../base/files/json.js";
-import type { PodPlace } from "../../../../../cluster-file/workload.js";
-import type { Definition, SecretKey } from "../../../../../platforms/bitnami/migration/manifests.js";
+import { count } from "../../../../../base/errors/count.ts";
+import { invariant, QuorateError } from "../../../../../base/errors/errors.ts";
+import { jsonIn } from "../../../../../base/files/json.ts";
+import type { PodPlace } from "../../../../../cluster-file/workload.ts";
+import type { Definition, SecretKey } from "../../../../../platforms/bitnami/migration/manifests.ts";
 import type {
   CronJobManifest,
   ServiceManifest,
   SetManifest,
-} from "../../../../../platforms/bitnami/migration/manifests.js";
-import { isRemovingHook, removalNote } from "../../../../../platforms/bitnami/stop-hook.js";
-import type { SetContent, SetEditor, SetPod, SetReading } from "../set-editor.js";
-import { versionsInImage } from "./image-trial.js";
-import type { Kubectl } from "./kubectl.js";
-import type { Pod, PodContainer, StatefulSet } from "./objects.js";
-import { labels } from "./own-pod.js";
-import { environmentOf, KeyStore, mountedFile } from "./pod-content.js";
-import { isCurrent, podsOfSet } from "./stateful-set.js";
-import type { MemberPod } from "./volume-pod.js";
+} from "../../../../../platforms/bitnami/migration/manifests.ts";
+import { isRemovingHook, removalNote } from "../../../../../platforms/bitnami/stop-hook.ts";
+import type { SetContent, SetEditor, SetPod, SetReading } from "../set-editor.ts";
+import { versionsInImage } from "./image-trial.ts";
+import type { Kubectl } from "./kubectl.ts";
+import type { Pod, PodContainer, StatefulSet } from "./objects.ts";
+import { labels } from "./own-pod.ts";
+import { environmentOf, KeyStore, mountedFile } from "./pod-content.ts";
+import { isCurrent, podsOfSet } from "./stateful-set.ts";
+import type { MemberPod } from "./volume-pod.ts";
 
 /** An old start script may exit once or twice while it waits for its peers. */
 const mostRestarts = 3;

@@ -1,16 +1,16 @@
 /** Finds the pods that run etcd, also those that a StatefulSet still has to create. */
-import { QuorateError } from "../../../../../base/errors/errors.js";
-import { jsonIn } from "../../../../../base/files/json.js";
-import type { KubectlAccess } from "../../../../../cluster-file/workload.js";
-import type { FoundContainer, PassedOver } from "../container.js";
-import { linesIn } from "../runtime.js";
-import { Kubectl } from "./kubectl.js";
-import type { Metadata, Pod, PodContainer, PodSpec, StatefulSet } from "./objects.js";
-import { environmentOf, expanded, KeyStore, mountedFile } from "./pod-content.js";
-import { imageOf, statusOf } from "./pod-state.js";
-import { podsOfSet } from "./stateful-set.js";
-import { isProxy, runsEtcd, whyNoMember } from "../../../../../cluster-file/runs-etcd.js";
-import { partWithStart } from "../start-log.js";
+import { QuorateError } from "../../../../../base/errors/errors.ts";
+import { jsonIn } from "../../../../../base/files/json.ts";
+import type { KubectlAccess } from "../../../../../cluster-file/workload.ts";
+import type { FoundContainer, PassedOver } from "../container.ts";
+import { linesIn } from "../runtime.ts";
+import { Kubectl } from "./kubectl.ts";
+import type { Metadata, Pod, PodContainer, PodSpec, StatefulSet } from "./objects.ts";
+import { environmentOf, expanded, KeyStore, mountedFile } from "./pod-content.ts";
+import { imageOf, statusOf } from "./pod-state.ts";
+import { podsOfSet } from "./stateful-set.ts";
+import { isProxy, runsEtcd, whyNoMember } from "../../../../../cluster-file/runs-etcd.ts";
+import { partWithStart } from "../start-log.ts";
 
 export interface PodSearch {
   readonly access: KubectlAccess;

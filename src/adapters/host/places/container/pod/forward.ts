@@ -1,11 +1,11 @@
 /** `kubectl port-forward` to one port of one pod. It ends when a connection fails there, and is then opened again. */
 import type { ChildProcessWithoutNullStreams } from "node:child_process";
-import { within } from "../../../../../base/time/within.js";
-import { PerAccess } from "../../../access.js";
-import { spawnTied } from "../../../spawn-tied.js";
-import { kubectlFailure, type Kubectl } from "./kubectl.js";
-import { QuorateError } from "../../../../../base/errors/errors.js";
-import { runProgram } from "../program.js";
+import { within } from "../../../../../base/time/within.ts";
+import { PerAccess } from "../../../access.ts";
+import { spawnTied } from "../../../spawn-tied.ts";
+import { kubectlFailure, type Kubectl } from "./kubectl.ts";
+import { QuorateError } from "../../../../../base/errors/errors.ts";
+import { runProgram } from "../program.ts";
 
 const openingMs = 30_000;
 

@@ -1,12 +1,12 @@
 /** Starts an image where the members run, and as their user. That also pulls it before any member stops. */
 import { setTimeout as pause } from "node:timers/promises";
-import { QuorateError } from "../../../../../base/errors/errors.js";
-import { programTimeoutMs } from "../program.js";
-import { createFitting, isNodeFull, sizes, withoutRequests } from "./admission.js";
-import type { Kubectl } from "./kubectl.js";
-import type { Pod } from "./objects.js";
-import { failureOf, hasSucceeded, labels, ownMetadata } from "./own-pod.js";
-import type { MemberPod } from "./volume-pod.js";
+import { QuorateError } from "../../../../../base/errors/errors.ts";
+import { programTimeoutMs } from "../program.ts";
+import { createFitting, isNodeFull, sizes, withoutRequests } from "./admission.ts";
+import type { Kubectl } from "./kubectl.ts";
+import type { Pod } from "./objects.ts";
+import { failureOf, hasSucceeded, labels, ownMetadata } from "./own-pod.ts";
+import type { MemberPod } from "./volume-pod.ts";
 
 /** @returns the version that `PROGRAM --version` prints on each node @throws QuorateError E_MIGRATE, E_CONTAINER */
 export async function versionsInImage(

@@ -3,10 +3,10 @@
  * many start scripts wait for every member's name. The survivor of a recovery would then never start.
  */
 import { isIPv6 } from "node:net";
-import { QuorateError } from "../../../../../base/errors/errors.js";
-import type { Kubectl } from "./kubectl.js";
-import type { Pod, ServiceObject } from "./objects.js";
-import type { MemberPod } from "./volume-pod.js";
+import { QuorateError } from "../../../../../base/errors/errors.ts";
+import type { Kubectl } from "./kubectl.ts";
+import type { Pod, ServiceObject } from "./objects.ts";
+import type { MemberPod } from "./volume-pod.ts";
 
 /** @returns undefined when there is none */
 export type ServiceReader = (name: string) => Promise<ServiceObject | undefined>;

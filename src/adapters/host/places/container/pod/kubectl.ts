@@ -1,8 +1,8 @@
 /** The operator's own kubectl, so that every way to log in works. */
-import { QuorateError } from "../../../../../base/errors/errors.js";
-import { jsonIn } from "../../../../../base/files/json.js";
-import type { KubectlAccess } from "../../../../../cluster-file/workload.js";
-import { missing, runProgram } from "../program.js";
+import { QuorateError } from "../../../../../base/errors/errors.ts";
+import { jsonIn } from "../../../../../base/files/json.ts";
+import type { KubectlAccess } from "../../../../../cluster-file/workload.ts";
+import { missing, runProgram } from "../program.ts";
 
 export class Kubectl {
   /** The program, with the flags that every call needs. */

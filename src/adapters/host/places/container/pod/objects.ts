@@ -1,5 +1,5 @@
 /** The fields of Kubernetes' objects that quorate reads. Types only. */
-import type { LivenessProbe } from "../../liveness-probe.js";
+import type { LivenessProbe } from "../../liveness-probe.ts";
 
 export interface Metadata {
   readonly name: string;

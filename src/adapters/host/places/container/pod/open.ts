@@ -1,21 +1,21 @@
 /** The members' pods. Only `editSet` changes their StatefulSet. A pod that it holds back is created. */
-import { QuorateError } from "../../../../../base/errors/errors.js";
-import type { ContainerPlace, PodPlace, Workload } from "../../../../../cluster-file/workload.js";
-import type { HostLine, StopEffect } from "../../../host.js";
-import type { ContainerState, SetEditor, SetState } from "../container.js";
-import { linesIn, maxAge, notRunning, SharedReading } from "../runtime.js";
-import type { HelperContainer, HelperRequest, OpenedContainer } from "../runtime.js";
-import { demandForwarding, Forward } from "./forward.js";
-import { KeptName, type ServiceReader } from "./kept-name.js";
-import { helperPod, type MemberPod } from "./volume-pod.js";
-import { Kubectl } from "./kubectl.js";
-import type { KubernetesEvent, Pod, ServiceObject, StatefulSet } from "./objects.js";
-import { PodLabels, type HelperLabel } from "./pod-label.js";
-import { effectsOfHook, stateOf, statusOf } from "./pod-state.js";
-import { PodSwitch } from "./pod-switch.js";
-import { hasRollout, waitingPod } from "./stateful-set.js";
-import { podRouteTo } from "../listeners.js";
-import { Relay, relayRequest } from "../relay.js";
+import { QuorateError } from "../../../../../base/errors/errors.ts";
+import type { ContainerPlace, PodPlace, Workload } from "../../../../../cluster-file/workload.ts";
+import type { HostLine, StopEffect } from "../../../host.ts";
+import type { ContainerState, SetEditor, SetState } from "../container.ts";
+import { linesIn, maxAge, notRunning, SharedReading } from "../runtime.ts";
+import type { HelperContainer, HelperRequest, OpenedContainer } from "../runtime.ts";
+import { demandForwarding, Forward } from "./forward.ts";
+import { KeptName, type ServiceReader } from "./kept-name.ts";
+import { helperPod, type MemberPod } from "./volume-pod.ts";
+import { Kubectl } from "./kubectl.ts";
+import type { KubernetesEvent, Pod, ServiceObject, StatefulSet } from "./objects.ts";
+import { PodLabels, type HelperLabel } from "./pod-label.ts";
+import { effectsOfHook, stateOf, statusOf } from "./pod-state.ts";
+import { PodSwitch } from "./pod-switch.ts";
+import { hasRollout, waitingPod } from "./stateful-set.ts";
+import { podRouteTo } from "../listeners.ts";
+import { Relay, relayRequest } from "../relay.ts";
 
 interface Readings {
   readonly pods: SharedReading<readonly Pod[]>;
@@ -166,7 +166,7 @@ class PodContainer implements OpenedContainer {
 
   async editSet(): Promise<SetEditor | undefined> {
     const set = await this.#readings.set.get(maxAge.route);
-    const { StatefulSetEditor } = await import("./edit-set.js");
+    const { StatefulSetEditor } = await import("./edit-set.ts");
     return set && new StatefulSetEditor(this.#kubectl, set.metadata.name, this.#readings.places);
   }
 

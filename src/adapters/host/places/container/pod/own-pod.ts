@@ -1,5 +1,5 @@
 /** What quorate's own pods share. Each has one container, and admission may add others. Pure. */
-import type { ContainerStatus, Pod } from "./objects.js";
+import type { ContainerStatus, Pod } from "./objects.ts";
 
 export const labels = { "app.kubernetes.io/managed-by": "quorate" };
 

@@ -1,8 +1,8 @@
 /** What a pod's container gets at its start: variables, arguments, and the files of Secrets and ConfigMaps. */
 import { posix } from "node:path";
-import { QuorateError } from "../../../../../base/errors/errors.js";
-import type { Kubectl } from "./kubectl.js";
-import type { KeySources, Pod, PodContainer, Variable } from "./objects.js";
+import { QuorateError } from "../../../../../base/errors/errors.ts";
+import type { Kubectl } from "./kubectl.ts";
+import type { KeySources, Pod, PodContainer, Variable } from "./objects.ts";
 
 type Kind = "secret" | "configmap";
 type Keys = Readonly<Record<string, string>>;

@@ -3,15 +3,15 @@
  * and relabels the volume whenever a container starts on it (KEP-1710). Kubernetes' API shows neither that level nor
  * whether a node has SELinux, so a process has to tell its own label.
  */
-import { QuorateError } from "../../../../../base/errors/errors.js";
-import { sha256Of } from "../../../../../base/files/digest.js";
-import { PerAccess } from "../../../access.js";
-import type { HelperRequest } from "../runtime.js";
-import { isPrivate, labelIn, unconfinedType } from "../selinux.js";
-import { helperName } from "../volume-shell.js";
-import type { Kubectl } from "./kubectl.js";
-import { statusOf } from "./pod-state.js";
-import { helperPod, mountsOf, type MemberPod } from "./volume-pod.js";
+import { QuorateError } from "../../../../../base/errors/errors.ts";
+import { sha256Of } from "../../../../../base/files/digest.ts";
+import { PerAccess } from "../../../access.ts";
+import type { HelperRequest } from "../runtime.ts";
+import { isPrivate, labelIn, unconfinedType } from "../selinux.ts";
+import { helperName } from "../volume-shell.ts";
+import type { Kubectl } from "./kubectl.ts";
+import { statusOf } from "./pod-state.ts";
+import { helperPod, mountsOf, type MemberPod } from "./volume-pod.ts";
 
 export type HelperLabel =
   /** A helper with the member's security context changes nothing for the member. */

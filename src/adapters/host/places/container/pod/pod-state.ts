@@ -5,15 +5,15 @@
  * can be changed, which its StatefulSet neither sees nor undoes. With a name that no image can have, kubelet ends the
  * container and starts no other.
  */
-import { jsonIn } from "../../../../../base/files/json.js";
-import { isRemovingHook, onlySleeps } from "../../../../../platforms/bitnami/stop-hook.js";
-import type { HostLine, StopEffect } from "../../../host.js";
-import { effectsOfProbe } from "../../liveness-probe.js";
-import type { ContainerState } from "../container.js";
-import { lastingMs } from "../runtime.js";
-import { backOffOf, quickestName, toleratedMs, type BackOff, type ImageName, type Restarts } from "./back-off.js";
-import type { ContainerStatus, Metadata, Pod, PodContainer } from "./objects.js";
-import { readyInSeconds } from "./readiness.js";
+import { jsonIn } from "../../../../../base/files/json.ts";
+import { isRemovingHook, onlySleeps } from "../../../../../platforms/bitnami/stop-hook.ts";
+import type { HostLine, StopEffect } from "../../../host.ts";
+import { effectsOfProbe } from "../../liveness-probe.ts";
+import type { ContainerState } from "../container.ts";
+import { lastingMs } from "../runtime.ts";
+import { backOffOf, quickestName, toleratedMs, type BackOff, type ImageName, type Restarts } from "./back-off.ts";
+import type { ContainerStatus, Metadata, Pod, PodContainer } from "./objects.ts";
+import { readyInSeconds } from "./readiness.ts";
 
 const invalidImage = "STOPPED-BY-QUORATE";
 const annotation = "quorate";

@@ -1,12 +1,12 @@
 /** Stops and starts the etcd of one pod by its image, in a way that the cluster's admission accepts. */
-import { QuorateError } from "../../../../../base/errors/errors.js";
-import { again, byHand } from "../../../../../base/errors/advice.js";
-import { jsonIn } from "../../../../../base/files/json.js";
-import type { Kubectl } from "./kubectl.js";
-import type { Pod } from "./objects.js";
-import { imageOf, isStoppedImage, plainStartPatch, startPatch } from "./pod-state.js";
-import { stoppedImagesFor, stopPatch, type Patch } from "./pod-state.js";
-import { helperNode, type MemberPod } from "./volume-pod.js";
+import { QuorateError } from "../../../../../base/errors/errors.ts";
+import { again, byHand } from "../../../../../base/errors/advice.ts";
+import { jsonIn } from "../../../../../base/files/json.ts";
+import type { Kubectl } from "./kubectl.ts";
+import type { Pod } from "./objects.ts";
+import { imageOf, isStoppedImage, plainStartPatch, startPatch } from "./pod-state.ts";
+import { stoppedImagesFor, stopPatch, type Patch } from "./pod-state.ts";
+import { helperNode, type MemberPod } from "./volume-pod.ts";
 
 export class PodSwitch {
   readonly #kubectl: Kubectl;

@@ -1,5 +1,5 @@
 /** When kubelet will call a pod ready. Until then, a Service leads no client to it. Pure. */
-import type { ContainerStatus, PodContainer, ProbeTimes } from "./objects.js";
+import type { ContainerStatus, PodContainer, ProbeTimes } from "./objects.ts";
 
 /** @returns 0 for one that is ready; undefined for one that does not run. It supposes that the probes pass */
 export function readyInSeconds(

@@ -1,5 +1,5 @@
 /** What a StatefulSet's controller does, as far as a repair must know it. Pure. */
-import type { Pod, StatefulSet } from "./objects.js";
+import type { Pod, StatefulSet } from "./objects.ts";
 
 /** etcd allows far fewer members; the limit keeps a StatefulSet of another program cheap. */
 const mostReplicas = 32;

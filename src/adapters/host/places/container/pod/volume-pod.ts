@@ -1,18 +1,18 @@
 /** A pod on the node and the volumes of a member, with no more rights than that member, except for a drill. */
 import { spawn } from "node:child_process";
 import { setTimeout as pause } from "node:timers/promises";
-import { QuorateError } from "../../../../../base/errors/errors.js";
-import { qualifiedHelperImage, usualHelperImage } from "../../../../../cluster-file/busybox-image.js";
-import { currentAccess, demandNotClosing } from "../../../access.js";
-import { helperCommand, helperName } from "../volume-shell.js";
-import { openShellBy, programTimeoutMs } from "../program.js";
-import type { RelayContainer } from "../relay.js";
-import type { HelperRequest } from "../runtime.js";
-import { createFitting, isNodeFull, sizes, withoutRequests } from "./admission.js";
-import { kubectlFailure, type Kubectl } from "./kubectl.js";
-import type { Pod, PodContainer, PodSpec, SecurityContext, VolumeMount } from "./objects.js";
-import { failureOf, hasSucceeded, isRunning, labels, ownMetadata } from "./own-pod.js";
-import { statusOf, whyUnscheduled } from "./pod-state.js";
+import { QuorateError } from "../../../../../base/errors/errors.ts";
+import { qualifiedHelperImage, usualHelperImage } from "../../../../../cluster-file/busybox-image.ts";
+import { currentAccess, demandNotClosing } from "../../../access.ts";
+import { helperCommand, helperName } from "../volume-shell.ts";
+import { openShellBy, programTimeoutMs } from "../program.ts";
+import type { RelayContainer } from "../relay.ts";
+import type { HelperRequest } from "../runtime.ts";
+import { createFitting, isNodeFull, sizes, withoutRequests } from "./admission.ts";
+import { kubectlFailure, type Kubectl } from "./kubectl.ts";
+import type { Pod, PodContainer, PodSpec, SecurityContext, VolumeMount } from "./objects.ts";
+import { failureOf, hasSucceeded, isRunning, labels, ownMetadata } from "./own-pod.ts";
+import { statusOf, whyUnscheduled } from "./pod-state.ts";
 
 export interface MemberPod {
   readonly pod: Pod;

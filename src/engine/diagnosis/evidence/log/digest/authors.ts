@@ -1,5 +1,5 @@
 /** Who has written a line: etcd, what runs it, or another program. */
-import { prompt, type ParsedLine } from "../lines/parse-line.js";
+import { prompt, type ParsedLine } from "../lines/parse-line.ts";
 
 /** Other Go programs log JSON of the same shape. */
 const etcdCaller =

@@ -1,7 +1,7 @@
 /** What the log of one of etcd's clients says about etcd. Only the words of known errors are kept: never a key. */
-import type { ClientError, ClientErrorKind, ClientLogEvidence } from "../../log-evidence.js";
-import type { ParsedLine } from "../lines/parse-line.js";
-import { harmless } from "../lines/readable.js";
+import type { ClientError, ClientErrorKind, ClientLogEvidence } from "../../log-evidence.ts";
+import type { ParsedLine } from "../lines/parse-line.ts";
+import { harmless } from "../lines/readable.ts";
 
 /** The first that matches decides, and the earlier ones tell more. */
 const errors: Readonly<Record<ClientErrorKind, RegExp>> = {

@@ -1,10 +1,10 @@
 /** Digests the log of one member. */
-import type { MemberEvidence } from "../../cluster-evidence.js";
-import type { LogEvidence } from "../../log-evidence.js";
-import { LineReader } from "./line-reader.js";
-import { Piece } from "./piece.js";
-import { ownIdIn, startIn } from "./start-lines.js";
-import { SyslogClock } from "./syslog-clock.js";
+import type { MemberEvidence } from "../../cluster-evidence.ts";
+import type { LogEvidence } from "../../log-evidence.ts";
+import { LineReader } from "./line-reader.ts";
+import { Piece } from "./piece.ts";
+import { ownIdIn, startIn } from "./start-lines.ts";
+import { SyslogClock } from "./syslog-clock.ts";
 
 export interface DigestOptions {
   /** Lines before this time do not count. They still tell the member's name and settings. */

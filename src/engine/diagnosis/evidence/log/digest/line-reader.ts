@@ -1,7 +1,7 @@
 /** Reads the lines of one stream: joins those that a runtime has split, and gives each the best time that is known. */
-import type { Envelope } from "../lines/envelope.js";
-import { envelopeOf, parseBody, type ParsedLine } from "../lines/parse-line.js";
-import type { SyslogClock } from "./syslog-clock.js";
+import type { Envelope } from "../lines/envelope.ts";
+import { envelopeOf, parseBody, type ParsedLine } from "../lines/parse-line.ts";
+import type { SyslogClock } from "./syslog-clock.ts";
 
 /** etcd logs a whole transaction in one line, but one of this length only by accident. */
 export const mostLineLength = 256 * 1024;

@@ -1,7 +1,7 @@
 /** What etcd has said about its last start, in the log of one unit or container. */
-import type { LoggedStart } from "../../../../observe/settings/reading.js";
-import type { LogLine } from "../pattern.js";
-import { LineReader } from "./line-reader.js";
+import type { LoggedStart } from "../../../../observe/settings/reading.ts";
+import type { LogLine } from "../pattern.ts";
+import { LineReader } from "./line-reader.ts";
 import {
   argumentsIn,
   configurationFileIn,
@@ -11,8 +11,8 @@ import {
   startIn,
   variableIn,
   type Identity,
-} from "./start-lines.js";
-import { SyslogClock } from "./syslog-clock.js";
+} from "./start-lines.ts";
+import { SyslogClock } from "./syslog-clock.ts";
 
 /**
  * A start that has ended before etcd opened its data counts only if no other is in the log.

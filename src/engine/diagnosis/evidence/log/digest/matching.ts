@@ -1,7 +1,7 @@
 /** Finds the patterns that apply to a line. Most lines match none, so one search rules them all out. */
-import { everyPattern } from "../every-pattern.js";
-import type { LogLine, LogPattern } from "../pattern.js";
-import { harmlessTexts } from "../patterns/warnings.js";
+import { everyPattern } from "../every-pattern.ts";
+import type { LogLine, LogPattern } from "../pattern.ts";
+import { harmlessTexts } from "../patterns/warnings.ts";
 
 const anyText = new RegExp(everyPattern.flatMap(({ texts }) => texts.map(RegExp.escape)).join("|"));
 const none: readonly LogPattern[] = [];

@@ -1,7 +1,7 @@
 /** Finds which pieces of logs are of the same member, and joins them in the order of their times. */
-import type { MemberEvidence } from "../../cluster-evidence.js";
-import { unnamed } from "../../log-evidence.js";
-import type { Piece } from "./piece.js";
+import type { MemberEvidence } from "../../cluster-evidence.ts";
+import { unnamed } from "../../log-evidence.ts";
+import type { Piece } from "./piece.ts";
 
 export const mostMembers = 32;
 

@@ -1,16 +1,16 @@
 /** Consecutive lines of one member, digested. A member's log is its pieces, one after the other. */
-import type { Origin } from "../../../../../platforms/site.js";
-import type { LogEvidence } from "../../log-evidence.js";
-import type { ParsedLine } from "../lines/parse-line.js";
-import { readable, shortened } from "../lines/readable.js";
-import type { LineFacts, LogLine, LogPattern } from "../pattern.js";
-import { textOf } from "../patterns/peer-failure.js";
-import { peerIn, topicOf, troubleIn } from "../patterns/warnings.js";
-import { belongsInTail, isByEtcd, isOnlyEtcds, mentionsEtcd, mentionsServer } from "./authors.js";
-import { completed, patternsFor } from "./matching.js";
-import { learn, phase, type Identity } from "./start-lines.js";
-import { eventOf, settle, Tally, type Counted } from "./tally.js";
-import { joinedOrigins, originInText, originOfDirectory, originOfEnvelope } from "./whereabouts.js";
+import type { Origin } from "../../../../../platforms/site.ts";
+import type { LogEvidence } from "../../log-evidence.ts";
+import type { ParsedLine } from "../lines/parse-line.ts";
+import { readable, shortened } from "../lines/readable.ts";
+import type { LineFacts, LogLine, LogPattern } from "../pattern.ts";
+import { textOf } from "../patterns/peer-failure.ts";
+import { peerIn, topicOf, troubleIn } from "../patterns/warnings.ts";
+import { belongsInTail, isByEtcd, isOnlyEtcds, mentionsEtcd, mentionsServer } from "./authors.ts";
+import { completed, patternsFor } from "./matching.ts";
+import { learn, phase, type Identity } from "./start-lines.ts";
+import { eventOf, settle, Tally, type Counted } from "./tally.ts";
+import { joinedOrigins, originInText, originOfDirectory, originOfEnvelope } from "./whereabouts.ts";
 
 const tailLines = 20;
 /** A longer line is not held in memory until its text is needed. */

@@ -1,18 +1,18 @@
 /** Sorts the lines of one file into pieces: by the host, container and process that wrote them, and by member ID. */
-import type { ClientError, ClientLogEvidence } from "../../log-evidence.js";
-import type { ParsedLine } from "../lines/parse-line.js";
-import { Paste } from "../lines/paste.js";
-import { shortened } from "../lines/readable.js";
-import { isBootMark } from "../patterns/supervisors.js";
-import { mayBeEtcds } from "./authors.js";
-import { ClientLog } from "./client-log.js";
-import type { DigestOptions } from "./digest-lines.js";
-import { LineReader } from "./line-reader.js";
-import { joinPieces, mostMembers } from "./members.js";
-import { Piece } from "./piece.js";
-import { ownIdIn, startIn } from "./start-lines.js";
-import { SyslogClock } from "./syslog-clock.js";
-import { headingIn, joinedOrigins, ofUnit, originOfFile, type Heading } from "./whereabouts.js";
+import type { ClientError, ClientLogEvidence } from "../../log-evidence.ts";
+import type { ParsedLine } from "../lines/parse-line.ts";
+import { Paste } from "../lines/paste.ts";
+import { shortened } from "../lines/readable.ts";
+import { isBootMark } from "../patterns/supervisors.ts";
+import { mayBeEtcds } from "./authors.ts";
+import { ClientLog } from "./client-log.ts";
+import type { DigestOptions } from "./digest-lines.ts";
+import { LineReader } from "./line-reader.ts";
+import { joinPieces, mostMembers } from "./members.ts";
+import { Piece } from "./piece.ts";
+import { ownIdIn, startIn } from "./start-lines.ts";
+import { SyslogClock } from "./syslog-clock.ts";
+import { headingIn, joinedOrigins, ofUnit, originOfFile, type Heading } from "./whereabouts.ts";
 
 export interface Sorted {
   readonly pieces: readonly Piece[];

@@ -1,8 +1,8 @@
 /** What etcd says about itself when it starts. */
-import { commandLineFlags, environmentFlags, type Flags } from "../../../../observe/flags.js";
-import { harmless } from "../lines/readable.js";
-import { durationMs } from "../lines/times.js";
-import type { LogLine } from "../pattern.js";
+import { commandLineFlags, environmentFlags, type Flags } from "../../../../observe/flags.ts";
+import { harmless } from "../lines/readable.ts";
+import { durationMs } from "../lines/times.ts";
+import type { LogLine } from "../pattern.ts";
 
 export interface Identity {
   name?: string | undefined;

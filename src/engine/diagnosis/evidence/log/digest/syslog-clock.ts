@@ -1,6 +1,6 @@
 /** Reads syslog's times, which have neither a year nor a zone. Lines with a time of their own show both. */
-import type { ParsedLine } from "../lines/parse-line.js";
-import { yearlessTime, zoneOffsetMs, type Stamp } from "../lines/times.js";
+import type { ParsedLine } from "../lines/parse-line.ts";
+import { yearlessTime, zoneOffsetMs, type Stamp } from "../lines/times.ts";
 
 const dayMs = 86_400_000;
 

@@ -1,7 +1,7 @@
 /** Counts the lines of each kind as events, in bounded space. Each kind has its own bound, so rare ones stay. */
-import type { LogEvent } from "../../log-evidence.js";
-import { harmless, readable, shortened } from "../lines/readable.js";
-import type { LogLine } from "../pattern.js";
+import type { LogEvent } from "../../log-evidence.ts";
+import { harmless, readable, shortened } from "../lines/readable.ts";
+import type { LogLine } from "../pattern.ts";
 
 /** An event while it is counted. Its texts are made last, since most lines are replaced by a later one. */
 export interface Counted {

@@ -1,6 +1,6 @@
 /** What the lines around etcd's own tell of where it runs. Every name that is kept is a plain word. */
-import type { Origin } from "../../../../../platforms/site.js";
-import { bitnamiLog, prompt, type ParsedLine } from "../lines/parse-line.js";
+import type { Origin } from "../../../../../platforms/site.ts";
+import { bitnamiLog, prompt, type ParsedLine } from "../lines/parse-line.ts";
 
 /** A line that introduces those after it: a command at a prompt, or a heading of `tail` or `minikube logs`. */
 export interface Heading {

@@ -1,5 +1,5 @@
 /** PD writes the lines of the etcd inside it in its own format: `[TIME] [LEVEL] [CALLER] ["MESSAGE"] [NAME=VALUE]`. */
-import { jsonIn } from "../../../../../base/files/json.js";
+import { jsonIn } from "../../../../../base/files/json.ts";
 
 const head = /^\[(\d{4})\/(\d\d)\/(\d\d) ([\d:.]{8,18}) ([+-]\d\d:\d\d)\] \[([A-Z]{4,6})\] \[([^\]]{1,200})\] /;
 const part = /\[(?:([\w-]{1,80})=)?("(?:[^"\\]|\\.)*"|[^\]"]*)\]/g;

@@ -1,5 +1,5 @@
 /** Reads what is left of a JSON line that a pager, a terminal or a person has cut, at either end or in the middle. */
-import { jsonIn } from "../../../../../base/files/json.js";
+import { jsonIn } from "../../../../../base/files/json.ts";
 
 const mostExamined = 16_000;
 const pair = /"([\w -]{1,40})": ?(?:"((?:[^"\\]|\\.)*)(?:(")|\\?$)|(\[[^\]]*\])|([\w.+-]+))/g;

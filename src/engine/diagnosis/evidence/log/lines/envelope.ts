@@ -1,6 +1,6 @@
 /** Separates a program's line from what a journal, a container runtime or a log viewer has put around it. */
-import { jsonIn } from "../../../../../base/files/json.js";
-import { epochStamp, stampOf, type Stamp } from "./times.js";
+import { jsonIn } from "../../../../../base/files/json.ts";
+import { epochStamp, stampOf, type Stamp } from "./times.ts";
 
 export interface Envelope {
   /** What the program wrote. */

@@ -1,10 +1,10 @@
 /** The only parser of etcd's log lines: JSON, zap's console format, the plain text of 3.0 to 3.4, and Bitnami's. */
-import { jsonIn } from "../../../../../base/files/json.js";
-import type { LogLine } from "../pattern.js";
-import { fieldsInBrackets } from "./brackets.js";
-import { fieldsOfCutJson } from "./cut-json.js";
-import { unwrap, type Envelope } from "./envelope.js";
-import { epochStamp, stampOf, zoneOffsetMs, type Stamp } from "./times.js";
+import { jsonIn } from "../../../../../base/files/json.ts";
+import type { LogLine } from "../pattern.ts";
+import { fieldsInBrackets } from "./brackets.ts";
+import { fieldsOfCutJson } from "./cut-json.ts";
+import { unwrap, type Envelope } from "./envelope.ts";
+import { epochStamp, stampOf, zoneOffsetMs, type Stamp } from "./times.ts";
 
 export interface ParsedLine extends LogLine {
   /**

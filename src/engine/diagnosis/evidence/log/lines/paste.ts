@@ -1,7 +1,7 @@
 /** Undoes what pasting does to a log: margins and quotes, wrapped lines, lost line breaks, and indented JSON. */
-import { jsonIn } from "../../../../../base/files/json.js";
-import { unwrap } from "./envelope.js";
-import { beginsLine } from "./parse-line.js";
+import { jsonIn } from "../../../../../base/files/json.ts";
+import { unwrap } from "./envelope.ts";
+import { beginsLine } from "./parse-line.ts";
 
 /** The width of the terminal is taken from so many lines. */
 const headLines = 100;

@@ -1,5 +1,5 @@
 /** Makes of a line a short text that may leave the machine: without requests, names of keys, values or secrets. */
-import type { LogLine } from "../pattern.js";
+import type { LogLine } from "../pattern.ts";
 
 const mostCharacters = 400;
 const mostExamined = 4000;

@@ -1,5 +1,5 @@
 /** The words in which etcd, bbolt and Raft end on damaged files. They count only in a fatal line, or a panic. */
-import type { LogPattern } from "../pattern.js";
+import type { LogPattern } from "../pattern.ts";
 
 export const damagePatterns: readonly LogPattern[] = [
   {

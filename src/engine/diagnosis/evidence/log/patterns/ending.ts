@@ -1,9 +1,9 @@
 /** What etcd logs when it ends, or waits at its start. */
-import type { LineFacts, LogLine, LogPattern } from "../pattern.js";
-import { fatalPatterns } from "./fatal.js";
-import { fieldOf, groups, textOf, type Read } from "./reading.js";
-import { healthTexts, ifUnhealthyFor } from "./space.js";
-import { supervisorEndings } from "./supervisors.js";
+import type { LineFacts, LogLine, LogPattern } from "../pattern.ts";
+import { fatalPatterns } from "./fatal.ts";
+import { fieldOf, groups, textOf, type Read } from "./reading.ts";
+import { healthTexts, ifUnhealthyFor } from "./space.ts";
+import { supervisorEndings } from "./supervisors.ts";
 
 const ends: readonly LogPattern[] = [...supervisorEndings, ...fatalPatterns].map((one) => ({ ...one, isEnd: true }));
 

@@ -1,10 +1,10 @@
 /** The lines after which etcd 3.0 to 3.7 ends, by cause. */
-import type { LogPattern } from "../pattern.js";
-import { damagePatterns } from "./damage.js";
-import { lackOfMeans, ofHost, renameOfWal } from "./of-host.js";
-import { ofJoining } from "./of-joining.js";
-import { fieldOf, groups, ifFatal, textOf, unless } from "./reading.js";
-import { refusedSettings } from "./refused-settings.js";
+import type { LogPattern } from "../pattern.ts";
+import { damagePatterns } from "./damage.ts";
+import { lackOfMeans, ofHost, renameOfWal } from "./of-host.ts";
+import { ofJoining } from "./of-joining.ts";
+import { fieldOf, groups, ifFatal, textOf, unless } from "./reading.ts";
+import { refusedSettings } from "./refused-settings.ts";
 
 const ofData: readonly LogPattern[] = [
   {

@@ -1,8 +1,8 @@
 /** What every member logs in its life: starts, elections, compactions and defragmentations. */
-import { durationMs } from "../lines/times.js";
-import type { LineFacts, LogLine, LogPattern } from "../pattern.js";
-import { fieldOf, isCaughtPanic } from "./reading.js";
-import { topicOf } from "./warnings.js";
+import { durationMs } from "../lines/times.ts";
+import type { LineFacts, LogLine, LogPattern } from "../pattern.ts";
+import { fieldOf, isCaughtPanic } from "./reading.ts";
+import { topicOf } from "./warnings.ts";
 
 /** The named groups of the expression are the fields. Each `subject` is an event of its own. */
 const groups =

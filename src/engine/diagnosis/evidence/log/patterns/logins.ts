@@ -1,7 +1,7 @@
 /** What etcd logs about its clients' tokens. */
-import type { LineFacts, LogLine, LogPattern } from "../pattern.js";
-import { fieldOf } from "./reading.js";
-import { unless } from "./reading.js";
+import type { LineFacts, LogLine, LogPattern } from "../pattern.ts";
+import { fieldOf } from "./reading.ts";
+import { unless } from "./reading.ts";
 
 /** A simple token ends with the Raft index of its login. The part before that is secret, and is not kept. */
 function readToken(line: LogLine): LineFacts {

@@ -1,6 +1,6 @@
 /** The lines after which etcd ends because of its host. */
-import type { LogPattern } from "../pattern.js";
-import { groups, ifFatal, unless } from "./reading.js";
+import type { LogPattern } from "../pattern.ts";
+import { groups, ifFatal, unless } from "./reading.ts";
 
 /** These have their own judges, and may stand behind any failed step. */
 export const lackOfMeans = /no space left|quota exceeded|too many open files/;

@@ -1,6 +1,6 @@
 /** The lines after which etcd ends because it cannot join or form its cluster. */
-import type { LogLine, LogPattern } from "../pattern.js";
-import { groups, ifFatal, textOf, unless } from "./reading.js";
+import type { LogLine, LogPattern } from "../pattern.ts";
+import { groups, ifFatal, textOf, unless } from "./reading.ts";
 
 /** The member list in the error of a member that joins, as --initial-cluster would have it. */
 function listedIn(line: LogLine): string {

@@ -1,5 +1,5 @@
 /** Reads failed connections from a line of etcd's log: JSON, and the plain text of 3.4. */
-import type { LogLine } from "../pattern.js";
+import type { LogLine } from "../pattern.ts";
 
 /** This member has rejected a connection, or the other side has ended the handshake. */
 export interface Rejection {

@@ -1,5 +1,5 @@
-import type { LineFacts, LogLine, LogPattern } from "../pattern.js";
-import { peerFailureIn, reasonOf, textOf } from "./peer-failure.js";
+import type { LineFacts, LogLine, LogPattern } from "../pattern.ts";
+import { peerFailureIn, reasonOf, textOf } from "./peer-failure.ts";
 
 function failedDial(line: LogLine): LineFacts | undefined {
   const failure = peerFailureIn(line);

@@ -1,5 +1,5 @@
 /** The parts of which patterns make their readers. */
-import type { LineFacts, LogLine } from "../pattern.js";
+import type { LineFacts, LogLine } from "../pattern.ts";
 
 export type Read = (line: LogLine) => LineFacts | undefined;
 

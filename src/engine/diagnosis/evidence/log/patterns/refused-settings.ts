@@ -1,7 +1,7 @@
 /** Which settings a refusal of etcd is about. Many of its messages name none, or only a field of its source. */
-import { everyFlag, variableOf } from "../../../../../cluster-file/flags/lines.js";
-import type { LineFacts, LogLine } from "../pattern.js";
-import { textOf } from "./reading.js";
+import { everyFlag, variableOf } from "../../../../../cluster-file/flags/lines.ts";
+import type { LineFacts, LogLine } from "../pattern.ts";
+import { textOf } from "./reading.ts";
 
 /** The first that matches decides. Every flag here has the same name in all versions that have the message. */
 const unnamed: readonly (readonly [RegExp, ...string[]])[] = [

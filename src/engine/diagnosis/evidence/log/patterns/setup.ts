@@ -1,5 +1,5 @@
 /** What etcd logs about the data and the addresses with which it starts. */
-import type { LogPattern } from "../pattern.js";
+import type { LogPattern } from "../pattern.ts";
 
 export const setupPatterns: readonly LogPattern[] = [
   { kind: "forced", texts: ["forcing restart member", "forcing restart of member"], label: "forced a new cluster" },

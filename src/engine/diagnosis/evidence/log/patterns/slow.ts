@@ -1,7 +1,7 @@
 /** Lines about requests, syncs and heartbeats that are late, and about what the prober of a peer finds. */
-import { durationMs } from "../lines/times.js";
-import type { LineFacts, LogLine, LogPattern } from "../pattern.js";
-import { textOf } from "./reading.js";
+import { durationMs } from "../lines/times.ts";
+import type { LineFacts, LogLine, LogPattern } from "../pattern.ts";
+import { textOf } from "./reading.ts";
 
 /** Shorter waits are common on a busy machine, and harm nobody. */
 const leastWaitMs = 250;

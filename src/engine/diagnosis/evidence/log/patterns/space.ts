@@ -1,5 +1,5 @@
-import type { LineFacts, LogLine, LogPattern } from "../pattern.js";
-import { textOf } from "./peer-failure.js";
+import type { LineFacts, LogLine, LogPattern } from "../pattern.ts";
+import { textOf } from "./peer-failure.ts";
 
 const ifAboutSpace = ({ message, fields }: LogLine): LineFacts | undefined =>
   fields["alarm"] === "NOSPACE" || message.includes("NOSPACE") ? {} : undefined;

@@ -1,5 +1,5 @@
 /** What the programs that run etcd say about it: systemd, the kernel, Docker, Kubernetes, Talos, k3s and Bitnami. */
-import type { LineFacts, LogLine, LogPattern } from "../pattern.js";
+import type { LineFacts, LogLine, LogPattern } from "../pattern.ts";
 
 const ofEtcd = /etcd|^(?:k3s|rke2)[\w-]*\.service/i;
 

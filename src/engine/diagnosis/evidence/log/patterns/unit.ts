@@ -1,6 +1,6 @@
 /** What systemd says about the text of etcd's unit, and about the variables in it. */
-import type { LineFacts, LogPattern } from "../pattern.js";
-import { ifOfEtcd } from "./supervisors.js";
+import type { LineFacts, LogPattern } from "../pattern.ts";
+import { ifOfEtcd } from "./supervisors.ts";
 
 export type UnitFault = "continuation" | "second-start" | "masked" | "refused" | "ignored";
 

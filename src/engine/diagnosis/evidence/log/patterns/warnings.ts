@@ -1,6 +1,6 @@
 /** Every warning and error is kept, so that none is overlooked, except for those of healthy members. */
-import type { LogLine } from "../pattern.js";
-import { textOf } from "./peer-failure.js";
+import type { LogLine } from "../pattern.ts";
+import { textOf } from "./peer-failure.ts";
 
 /** Parts of a message, or of its error. */
 export const harmlessTexts: readonly string[] = [

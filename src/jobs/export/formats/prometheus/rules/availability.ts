@@ -1,5 +1,5 @@
 /** Whether the cluster serves, by etcd's own metrics. These rules work without `quorate serve`. */
-import { etcd, perMember, rising, when, type AlertRule } from "../rule.js";
+import { etcd, perMember, rising, when, type AlertRule } from "../rule.ts";
 
 const changes = "etcd_server_leader_changes_seen_total";
 const handled = "grpc_server_handled_total";

@@ -1,5 +1,5 @@
 /** Corruption, backups, the archive, drills and rehearsals. */
-import { perCluster, when, type AlertRule } from "../rule.js";
+import { perCluster, when, type AlertRule } from "../rule.ts";
 
 export const dataRules: readonly AlertRule[] = [
   {

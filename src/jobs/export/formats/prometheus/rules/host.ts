@@ -1,6 +1,6 @@
 /** Hosts, certificates and drift. */
-import { expiryLimits, type ExpiryLimit } from "../../../../certs/expiry-limits.js";
-import { perCluster, perMember, when, type AlertRule } from "../rule.js";
+import { expiryLimits, type ExpiryLimit } from "../../../../certs/expiry-limits.ts";
+import { perCluster, perMember, when, type AlertRule } from "../rule.ts";
 
 const start = "quorate_certificate_start_timestamp_seconds";
 const end = "quorate_certificate_expiry_timestamp_seconds";

@@ -1,5 +1,5 @@
 /** The members, as `quorate serve` observes them. */
-import { perCluster, perMember, rising, when, type AlertRule } from "../rule.js";
+import { perCluster, perMember, rising, when, type AlertRule } from "../rule.ts";
 
 const restarts = "quorate_member_restarts_total";
 

@@ -1,5 +1,5 @@
 /** `quorate serve` itself: while it fails, the rules on its metrics are silent. */
-import { perCluster, when, type AlertRule } from "../rule.js";
+import { perCluster, when, type AlertRule } from "../rule.ts";
 
 const up = 'up{job="quorate"}';
 

@@ -1,5 +1,5 @@
 /** The size of databases, and alarms. */
-import { etcd, perCluster, perMember, rising, when, type AlertRule } from "../rule.js";
+import { etcd, perCluster, perMember, rising, when, type AlertRule } from "../rule.ts";
 
 const size = etcd("etcd_mvcc_db_total_size_in_bytes");
 const inUse = etcd("etcd_mvcc_db_total_size_in_use_in_bytes");

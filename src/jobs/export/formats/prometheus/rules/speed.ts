@@ -1,5 +1,5 @@
 /** Slow disks, networks and requests, by etcd's own metrics. */
-import { etcd, perMember, rising, slowerThan, type AlertRule } from "../rule.js";
+import { etcd, perMember, rising, slowerThan, type AlertRule } from "../rule.ts";
 
 const proposals = "etcd_server_proposals_failed_total";
 /** Maintenance is slow by its nature, and so is the check of a password. */
