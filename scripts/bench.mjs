@@ -1,9 +1,7 @@
-/** `npm run bench`: compiles and runs the benches. Options: --only NAME, --runs N, --release COMMIT, --list. */
+/** `npm run bench`: runs the benches. Options: --only NAME, --runs N, --release COMMIT, --list. */
 import { spawnSync } from "node:child_process";
-import { copyFileSync, rmSync } from "node:fs";
-import { join } from "node:path";
 import { labLacks } from "./lab-needs.mjs";
-import { project, ready, run } from "./ready.mjs";
+import { project, ready } from "./ready.mjs";
 import { testEtcdLacks } from "./test-etcd.mjs";
 
 ready();
@@ -13,13 +11,9 @@ if (etcdLacks !== undefined) {
   process.exit(1);
 }
 const lacks = labLacks();
-const compiled = join(project, ".cache", "bench");
-rmSync(compiled, { recursive: true, force: true });
-run(process.execPath, [join(project, "node_modules", "typescript-7", "bin", "tsc"), "-p", "bench/tsconfig.json"]);
-copyFileSync(join(project, "test/support/programs.json"), join(compiled, "test/support/programs.json"));
 const env = { ...process.env };
 // Node would need 80 ms per process to read extra CA certificates, which neither quorate nor the anchors use.
 delete env.NODE_EXTRA_CA_CERTS;
 if (lacks !== undefined) env.QUORATE_BENCH_LAB_LACKS = lacks;
-const program = ["--expose-gc", join(compiled, "bench", "bench.js"), ...process.argv.slice(2)];
+const program = ["--expose-gc", "bench/bench.ts", ...process.argv.slice(2)];
 process.exitCode = spawnSync(process.execPath, program, { cwd: project, stdio: "inherit", env }).status ?? 1;

@@ -16,7 +16,9 @@ const options = [
   "oneof=unions-value",
   // Uint8Array without a copy; the setting "node" would copy every blob to a new Buffer.
   "env=browser",
-  "importSuffix=.js",
+  "importSuffix=.ts",
+  // Node runs the source, and has no enums.
+  "enumsAsLiterals=true",
   "esModuleInterop=true",
   "useExactTypes=false",
   "snakeToCamel=true",

@@ -12,6 +12,6 @@ export function runCases(main) {
     process.exitCode = 1;
     return;
   }
-  const program = ["--import", "./test/support/typescript-loader.mjs", main, ...process.argv.slice(2)];
+  const program = [main, ...process.argv.slice(2)];
   process.exitCode = spawnSync(process.execPath, program, { cwd: project, stdio: "inherit" }).status ?? 1;
 }

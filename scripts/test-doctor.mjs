@@ -26,4 +26,4 @@ function runTrials() {
 ready();
 const code = flags.includes("--replay") ? 0 : runTrials();
 process.exitCode =
-  node("--import", "./test/support/typescript-loader.mjs", "test/doctor/trials/report.ts", ...flags) || code;
+  node("test/doctor/trials/report.ts", ...flags) || code;

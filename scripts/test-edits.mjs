@@ -6,6 +6,5 @@ const args = process.argv.slice(2).flatMap((arg) => arg.split("="));
 const namesLives = args.includes("--only") && !args[args.indexOf("--only") + 1]?.includes(":");
 
 install();
-await import("../test/support/typescript-loader.mjs");
 if (args.includes("--team")) await import("../test/edits/team/main.ts");
 else await import(args.includes("--lives") || namesLives ? "../test/edits/lives/main.ts" : "../test/edits/main.ts");

@@ -2,5 +2,4 @@
 import { install } from "./ready.mjs";
 
 install();
-await import("../test/support/typescript-loader.mjs");
 await import("../test/repairs/main.ts");

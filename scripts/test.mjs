@@ -2,5 +2,4 @@
 import { ready } from "./ready.mjs";
 
 ready();
-await import("../test/support/typescript-loader.mjs");
 await import("../test/runner/main.ts");

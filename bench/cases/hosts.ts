@@ -97,7 +97,7 @@ async function unchangedHosts(lab: Lab, runs: number): Promise<Figure[]> {
 
 async function countedUps(operator: Operator): Promise<Figure[]> {
   const { lab } = operator;
-  const script = join(project, ".cache", "bench", "bench", "inside", "round-trips.js");
+  const script = join(project, "bench", "inside", "round-trips.ts");
   const counted = await lab.run([process.execPath, script, operator.file], { cwd: operator.folder, env: operator.env });
   if (counted.code !== 0) throw new Error(said(counted));
   const trips = JSON.parse(counted.stdout) as Trips;

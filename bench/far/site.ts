@@ -24,7 +24,7 @@ export const dataFolder = "/var/lib/etcd";
 /** Where the hosts have etcdutl for the steps by hand. */
 export const etcdutl = "/root/etcdutl";
 
-const client = [process.execPath, join(project, ".cache", "bench", "bench", "inside", "client.js")];
+const client = [process.execPath, join(project, "bench", "inside", "client.ts")];
 const longestMs = 900_000;
 
 export const urlOf = ({ address }: LabHost): string => `https://${address}:2379`;

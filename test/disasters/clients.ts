@@ -11,9 +11,7 @@ import { said, type Operator } from "../lab/operator.ts";
 import { clientOptions } from "../workload/child.ts";
 import { contentFaults, orderFaults, type Answer, type Stored, type Written } from "./known-content.ts";
 
-const program = ["support/typescript-loader.mjs", "disasters/client-program.ts"].map((path) =>
-  join(project, "test", path),
-);
+const program = join(project, "test/disasters/client-program.ts");
 
 export class KnownClients {
   readonly prefix = `/known/${randomUUID().slice(0, 8)}/`;
@@ -32,7 +30,7 @@ export class KnownClients {
 
   async start(): Promise<void> {
     const { target } = await this.follow();
-    const child = this.operator().lab.start([process.execPath, "--import", ...program, this.prefix, target]);
+    const child = this.operator().lab.start([process.execPath, program, this.prefix, target]);
     child.stderr?.pipe(process.stderr);
     if (child.stdout) createInterface(child.stdout).on("line", (line) => this.answers.push(JSON.parse(line) as Answer));
     this.stop = () => void child.stdin?.end();

@@ -84,8 +84,7 @@ export class Runner {
 
   async #inWorker(task: Order["task"], one: EditCase, directory: string): Promise<string> {
     const order: Order = { task, case: one, folder: join(this.#work, "site"), main: this.main };
-    const loader = join(import.meta.dirname, "../support/typescript-loader.mjs");
-    const worker = ["--import", loader, join(import.meta.dirname, "worker.ts"), serialize(order).toString("base64")];
+    const worker = [join(import.meta.dirname, "worker.ts"), serialize(order).toString("base64")];
     const unshare = ["unshare", ...(process.getuid?.() === 0 ? [] : ["--map-root-user"]), ...namespaces];
     const shell = ["bash", "--norc", "-c", inNamespaces, "bash", directory, order.folder];
     const command = [...unshare, ...shell, process.execPath, ...worker];

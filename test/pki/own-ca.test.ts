@@ -137,8 +137,7 @@ test("limits a leaf certificate to the validity of its CA, and warns", async () 
 /** Issues certificates in a separate process. Resolves with its exit code. */
 function issueInChildProcess(folder: string, member: string): Promise<number | null> {
   const program = fileURLToPath(new URL("issuing-process.ts", import.meta.url));
-  const loader = new URL("../support/typescript-loader.mjs", import.meta.url).href;
-  const child = spawn(process.execPath, ["--import", loader, program, folder, member], {
+  const child = spawn(process.execPath, [program, folder, member], {
     stdio: ["ignore", "ignore", "inherit"],
   });
   onTestFinished(() => void child.kill("SIGKILL"));

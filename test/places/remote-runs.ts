@@ -11,7 +11,6 @@ export type RemoteRun = Pick<Run, keyof Run>;
 /** Starts a program on the operator's machine, with pipes for its input and output. */
 export type Launch = (argv: readonly [string, ...string[]]) => ChildProcess;
 
-const loader = join(import.meta.dirname, "../support/typescript-loader.mjs");
 
 export class RemoteRuns {
   readonly #driver: ChildProcess;
@@ -19,7 +18,7 @@ export class RemoteRuns {
   readonly #ended: Promise<unknown>;
 
   constructor(launch: Launch) {
-    this.#driver = launch([process.execPath, "--import", loader, join(import.meta.dirname, "driver.ts")]);
+    this.#driver = launch([process.execPath, join(import.meta.dirname, "driver.ts")]);
     const { stdout, stderr } = this.#driver;
     if (stdout === null) throw new Error("the driver has no pipe");
     stderr?.pipe(process.stderr);

@@ -1,9 +1,9 @@
 /** Saves the results of finished parts, so that an interrupted proof can continue. */
 import { createHash } from "node:crypto";
-import { appendFileSync, existsSync, readdirSync, readFileSync } from "node:fs";
+import { appendFileSync, existsSync, globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { fileURLToPath } from "node:url";
 import type { Goal } from "../../src/engine/plan/plan.ts";
+import { project } from "../lab/folders.ts";
 import type { Tally } from "./proof.ts";
 
 export interface Part {
@@ -42,9 +42,9 @@ export function openRecord(file: string | undefined): Record {
 
 /** The digest of all code of the proof, because results are valid only for the same planner and the same checks. */
 function programDigest(): string {
-  const root = fileURLToPath(new URL("../..", import.meta.url));
   const hash = createHash("sha256");
-  for (const path of (readdirSync(root, { recursive: true }) as string[]).filter((name) => name.endsWith(".js")).sort())
-    hash.update(`${path}\n`).update(readFileSync(join(root, path)));
+  for (const path of globSync(["src/**/*.ts", "test/{proof,fake,host,plan,support}/**/*.ts"], { cwd: project }).sort())
+    hash.update(`${path}
+`).update(readFileSync(join(project, path)));
   return hash.digest("hex").slice(0, 16);
 }

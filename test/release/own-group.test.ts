@@ -9,7 +9,6 @@ import { fileURLToPath } from "node:url";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { until } from "../support/until.ts";
 
-const loader = new URL("../support/typescript-loader.mjs", import.meta.url).href;
 const program = fileURLToPath(new URL("support/tool-process.ts", import.meta.url));
 
 describe("Ctrl-C while an external program runs", () => {
@@ -19,7 +18,7 @@ describe("Ctrl-C while an external program runs", () => {
   const has = (name: string) => (): boolean => existsSync(join(folder, name));
   const start = async (how: string): Promise<number> => {
     output = "";
-    child = spawn(process.execPath, ["--import", loader, program, folder, how], {
+    child = spawn(process.execPath, [program, folder, how], {
       detached: true,
       stdio: ["ignore", "pipe", "inherit"],
     });

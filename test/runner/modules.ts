@@ -14,9 +14,9 @@ export function readModules(): Modules {
   return new Map(modules.map((path) => [path, readFileSync(join(project, path), "utf8")]));
 }
 
-/** @returns the names of packages, and the paths of own modules. That of a `.tsx` file ends in `.ts` too. */
+/** @returns the names of packages, and the paths of own modules */
 export function importsOf(file: string, text: string): string[] {
   const withoutTypes = text.replaceAll(/^(?:im|ex)port type \{[^;]*;/gm, "");
   const names = [...withoutTypes.matchAll(/(?: from |\bimport\()"([^"]+)"[;)]/g)].map(([, name = ""]) => name);
-  return names.map((name) => (name.startsWith(".") ? join(dirname(file), name.replace(/\.js$/, ".ts")) : name));
+  return names.map((name) => (name.startsWith(".") ? join(dirname(file), name) : name));
 }

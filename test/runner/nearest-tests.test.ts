@@ -2,14 +2,14 @@ import { expect, test } from "vitest";
 import { nearestTests } from "./nearest-tests.ts";
 
 const modules = new Map([
-  ["src/rule.ts", 'import { plan } from "./plan.js";\nread("scripts/probe.sh");'],
-  ["src/plan.ts", 'import { rule } from "./rule.js";'],
-  ["src/main.ts", 'import { plan } from "./plan.js";\nawait import("./view.js");'],
+  ["src/rule.ts", 'import { plan } from "./plan.ts";\nread("scripts/probe.sh");'],
+  ["src/plan.ts", 'import { rule } from "./rule.ts";'],
+  ["src/main.ts", 'import { plan } from "./plan.ts";\nawait import("./view.tsx");'],
   ["src/view.tsx", ""],
   ["src/unused.ts", ""],
-  ["test/plan.test.ts", 'import { plan } from "../src/plan.js";'],
-  ["test/main.test.ts", 'import { main } from "../src/main.js";\nimport type { Rule } from "../src/rule.js";'],
-  ["test/rule.e2e.test.ts", 'import { rule } from "../src/rule.js";'],
+  ["test/plan.test.ts", 'import { plan } from "../src/plan.ts";'],
+  ["test/main.test.ts", 'import { main } from "../src/main.ts";\nimport type { Rule } from "../src/rule.ts";'],
+  ["test/rule.e2e.test.ts", 'import { rule } from "../src/rule.ts";'],
   ["test/repo/links.test.ts", ""],
 ]);
 

@@ -16,7 +16,7 @@ const isUnitTest = (path: string): boolean => path.endsWith(".test.ts") && ["uni
 export function nearestTests(changed: readonly string[], modules: Modules): string[] {
   const importers = importersIn(modules);
   const usersOf = (path: string): readonly string[] =>
-    /\.(?:tsx?|mjs)$/.test(path) ? (importers.get(path.replace(/\.tsx$/, ".ts")) ?? []) : modulesNaming(path, modules);
+    /\.(?:tsx?|mjs)$/.test(path) ? (importers.get(path) ?? []) : modulesNaming(path, modules);
   const nearest = changed.flatMap((path) => nearestTo(path, usersOf));
   const ofPages = changed.some((path) => path.endsWith(".md")) ? testsOfPages : [];
   return [...new Set([...nearest, ...ofPages])].filter((path) => modules.has(path)).sort();

@@ -47,8 +47,7 @@ test("a second run waits for the first, until that is killed", async () => {
     await new Queue(process.argv[1], 2).enter("first", Infinity);
     console.log("in");
     process.stdin.resume();`;
-  const loader = join(import.meta.dirname, "../support/typescript-loader.mjs");
-  const first = spawn(process.execPath, ["--import", loader, "--input-type=module", "-e", program, folder]);
+  const first = spawn(process.execPath, ["--input-type=module", "-e", program, folder]);
   onTestFinished(() => void first.kill("SIGKILL"));
   await once(first.stdout, "data");
 

@@ -17,7 +17,6 @@ import type { World } from "../../src/world/world.ts";
 import { etcdFolder } from "../support/etcd-binaries.ts";
 import { freePorts } from "../support/free-ports.ts";
 
-const loader = fileURLToPath(new URL("../support/typescript-loader.mjs", import.meta.url));
 const runner = fileURLToPath(new URL("run-up.ts", import.meta.url));
 
 export class TrustSite {
@@ -111,7 +110,7 @@ export class TrustSite {
     return new Promise((resolve) => {
       const child = execFile(
         process.execPath,
-        ["--import", loader, runner, this.file],
+        [runner, this.file],
         { env },
         (_error, stdout, stderr) => resolve(child.signalCode ?? `${String(child.exitCode)} ${stdout}${stderr}`),
       );

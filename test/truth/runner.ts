@@ -107,8 +107,7 @@ export class Runner {
       ? Array.from({ length: portsPerSite }, (_, index) => 20_000 + index)
       : await freePorts(portsPerSite);
     const place = { folder: seenAt, main: this.#main, ports, isIsolated };
-    const loader = join(import.meta.dirname, "../support/typescript-loader.mjs");
-    const worker = ["--import", loader, join(import.meta.dirname, "worker.ts"), JSON.stringify({ ...order, place })];
+    const worker = [join(import.meta.dirname, "worker.ts"), JSON.stringify({ ...order, place })];
     const isolated = [
       ...namespaces,
       "bash",
