@@ -87,7 +87,10 @@ describe("a response", () => {
   });
 
   it("with alarms is converted completely", async () => {
-    const alarm = fc.record({ memberID: unsigned, alarm: fc.constantFrom(AlarmType.NOSPACE, AlarmType.CORRUPT, 9) });
+    const alarm = fc.record({
+      memberID: unsigned,
+      alarm: fc.constantFrom(AlarmType.NOSPACE, AlarmType.CORRUPT, 9 as AlarmType),
+    });
     const names: Readonly<Record<number, string>> = { 1: "NOSPACE", 2: "CORRUPT", 9: "UNKNOWN" };
     await fc.assert(
       fc.property(fc.array(alarm), (alarms) => {

@@ -16,7 +16,10 @@ export const grantOf = ({ permType, key, rangeEnd }: Permission): Grant => ({
   end: Buffer.from(rangeEnd).toString("latin1"),
 });
 
-export const permissionOf = (grant: Grant): Permission => ({ permType: kinds.indexOf(grant.kind), ...rangeOf(grant) });
+export const permissionOf = (grant: Grant): Permission => ({
+  permType: kinds.indexOf(grant.kind) as Permission["permType"],
+  ...rangeOf(grant),
+});
 
 const authOf = (caller: Caller) => serviceOf(caller, AuthDefinition);
 type Auth = ReturnType<typeof authOf>;
