@@ -15,6 +15,7 @@ COPY --from=etcd /usr/local/bin/etcd /usr/local/bin/etcd?tl /usr/local/bin/
 # Which executable of the release: x64 or arm64.
 ARG ARCH=x64
 COPY quorate-*-linux-${ARCH}.licenses.txt /usr/share/doc/quorate/licenses.txt
+COPY quorate-*-linux-${ARCH}.libatomic.so.1 /usr/local/bin/libatomic.so.1
 COPY quorate-*-linux-${ARCH} /usr/local/bin/quorate
 # With a volume at /tmp, the root file system can be read-only.
 ENV PATH=/usr/local/bin:/usr/bin:/bin HOME=/tmp TMPDIR=/tmp

@@ -44,3 +44,9 @@ export function install(packages) {
     for (const name of withoutUnit.filter(hasUnit)) spawnSync("systemctl", ["disable", name], { stdio: "ignore" });
   }
 }
+
+/** Like `install`. @throws Error with the command for a person, where that fails or takes root */
+export function needPackages(packages) {
+  if (packages.length === 0 || (process.getuid?.() === 0 && isHere("apt-get") && install(packages))) return;
+  throw new Error(`packages are missing. On Debian or Ubuntu: sudo apt-get install ${packages.join(" ")}`);
+}

@@ -7,8 +7,8 @@ import { releaseNodeVersion } from "./release-node.mjs";
 const section = (title, text) => `===== ${title} =====\n\n${text.trim()}\n`;
 const textOf = (...path) => readFileSync(join(...path), "utf8");
 
-/** @param modules the paths of the bundled modules @param node the path of the Node in the executable */
-export function licensesOf(modules, node) {
+/** @param modules the paths of the bundled modules @param parts from `partsOfExecutable` */
+export function licensesOf(modules, { node, libatomic }) {
   const bundled = modules.flatMap((path) => /^.*\/node_modules\/(@[^/]+\/)?[^/]+/.exec(path)?.[0] ?? []);
   // The page is bundled on its own.
   const ofPage = pageLibraries.map((name) => join(project, "node_modules", name));
@@ -16,6 +16,10 @@ export function licensesOf(modules, node) {
   return [
     section("quorate", `${textOf(project, "NOTICE")}\n${textOf(project, "LICENSE")}`),
     section(`Node.js v${releaseNodeVersion}`, textOf(dirname(node), "..", "LICENSE")),
+    section(
+      "libatomic (GPL-3.0-or-later WITH GCC-exception-3.1)",
+      `libatomic.so.1 is unchanged. Its source is the distribution's source package ${libatomic.source}.\n\n${libatomic.license}`,
+    ),
     ...folders.map(packageSection),
   ].join("\n");
 }

@@ -4,7 +4,7 @@ import { fetchPackage } from "./fetch-package.mjs";
 import { testCache } from "./test-cache.mjs";
 
 /**
- * @param version such as "24" or "24.9.0"
+ * @param version such as "26.15.1"
  * @param arch Node's name of the architecture: "x64", "arm64"
  * @returns the path of the binary, which is fetched when it is missing
  */

@@ -1,16 +1,13 @@
-/**
- * The Node that is in the executables. It is older than the one that the package needs: from 25 on, Node's builds need
- * libatomic, which a minimal host lacks, and the executable is for hosts on which nothing can be installed.
- */
+/** The Node that is in the executables. */
 import { nodeBinary } from "./nodes.mjs";
 import { sha256Of } from "./sha256.mjs";
 
-export const releaseNodeVersion = "24.24.0";
+export const releaseNodeVersion = "26.15.1";
 
 /** SHA-256 of `bin/node`, by architecture. */
 const digests = {
-  x64: "33a44002e9325102d5c6b62ded489d780fa5de598991538bc3c83187718ce48f",
-  arm64: "b8f5804352b9aa4f85b08680b5f0f9d98b3fa1f8962ba6666b81bc9d4e1bc04d",
+  x64: "6ed25b3b5f44fc7cc4802bd4e71535b0a55a0b693f4d60c7f134b0ee06042a33",
+  arm64: "62ef2e996f2243b00e542354359321a1fad6325906847ae49f6df1db3c2b5f5b",
 };
 
 export const releaseArchitectures = Object.keys(digests);

@@ -36,13 +36,13 @@ console.log(`the installed package: ${verbs.length} verbs start, and a plan is c
 
 const files = [tarball];
 for (const { arch, emulator } of targets) {
-  const { executable, licenses } = await makeExecutable(out, arch);
+  const { executable, libatomic, licenses } = await makeExecutable(out, arch);
   // Both have the same JavaScript, and each start under QEMU takes seconds.
   const everyVerb = emulator.length === 0;
   const listed = tryPacked([...emulator, executable], undefined, join(out, "trial", arch), { everyVerb });
   const started = everyVerb ? `${listed.length} verbs start` : "it starts under QEMU";
   console.log(`the executable for ${arch}, with Node ${releaseNodeVersion}: ${started}, and a plan is created`);
-  files.push(executable, licenses);
+  files.push(executable, libatomic, licenses);
 }
 
 // The SBOM contains only the runtime dependencies.

@@ -25,5 +25,4 @@ function runTrials() {
 
 ready();
 const code = flags.includes("--replay") ? 0 : runTrials();
-process.exitCode =
-  node("test/doctor/trials/report.ts", ...flags) || code;
+process.exitCode = node("test/doctor/trials/report.ts", ...flags) || code;

@@ -20,7 +20,7 @@ jobs:
           node-version: 26
       - name: Check the tag, and read its section of the changelog
         run: node scripts/release-notes.mjs "$GITHUB_REF_NAME" > "$RUNNER_TEMP/notes.md"
-      - name: Install QEMU
+      - name: Install QEMU and patchelf
         run: sudo "$(command -v node)" scripts/qemu.mjs
       - run: npm run release
       - name: Draft the release

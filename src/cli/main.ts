@@ -3,8 +3,8 @@
 import { useCompileCache } from "./compile-cache.ts";
 import { keepThreadPoolAwake } from "./thread-pool.ts";
 
-// npm only warns of an old Node, and a timer keeps the Node that it was installed with. The executable has 24.
-if (Number.parseInt(process.versions.node, 10) < 24) {
+// npm only warns of an old Node, and a timer keeps the Node that it was installed with.
+if (Number.parseInt(process.versions.node, 10) < 26) {
   console.error(`quorate needs Node 26, but was started by Node ${process.versions.node}.`);
   console.error("Install Node 26, or take quorate's executable, which needs no Node.");
   process.exit(1);

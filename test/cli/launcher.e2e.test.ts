@@ -110,11 +110,11 @@ it("completes a change, and reports its exit code, when the reader closes the pi
 });
 
 it("names a Node that is too old, and prints no stack trace", () => {
-  const asOld = 'data:text/javascript,Object.defineProperty(process.versions, "node", { value: "22.12.0" })';
+  const asOld = 'data:text/javascript,Object.defineProperty(process.versions, "node", { value: "24.12.0" })';
   const { status, stderr } = spawnSync(process.execPath, ["--import", asOld, main, "status"], {
     env,
     encoding: "utf8",
   });
   expect(status).toBe(1);
-  expect(stderr).toMatch(/^quorate needs Node 26, but was started by Node 22\.12\.0\.\nInstall Node 26.*\n$/);
+  expect(stderr).toMatch(/^quorate needs Node 26, but was started by Node 24\.12\.0\.\nInstall Node 26.*\n$/);
 });

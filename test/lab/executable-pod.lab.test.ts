@@ -90,7 +90,11 @@ async function startEtcdUnderKubelet(): Promise<void> {
 
 /** No registry is reached, so the base has only what the Containerfile asks for, taken from the host. */
 async function buildImage(image: string): Promise<void> {
-  await copy("srv/release", executable, `${executable}.licenses.txt`, join(project, "Containerfile"));
+  await copy(
+    "srv/release",
+    ...["", ".libatomic.so.1", ".licenses.txt"].map((ending) => executable + ending),
+    join(project, "Containerfile"),
+  );
   const script = `set -e; cd /srv/release
     libraries=$(ldd quorate-*64 /bin/sh /bin/rm /bin/sleep | grep -o '/lib[^ ]*' | sort -u)
     tar --dereference -c /bin/sh /bin/rm /bin/sleep $libraries | docker import - base

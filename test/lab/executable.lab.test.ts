@@ -19,6 +19,8 @@ const lab = await createLab({ hosts: tutorialHosts.slice(0, 1) });
 afterAll(() => lab.destroy());
 const host = lab.host("etcd-host0");
 await must(["cp", executable, join(host.root, "usr/local/bin/quorate")]);
+await must(["cp", `${executable}.libatomic.so.1`, join(host.root, "usr/local/bin/libatomic.so.1")]);
+await host.must("rm -f /usr/lib/*/libatomic.so*; ldconfig");
 await must(["cp", "-rL", etcdFolder("3.5.30"), join(host.root, "opt/3.5.30")]);
 await host.must("chmod -R a+rX /opt/3.5.30");
 
@@ -37,6 +39,15 @@ test("the host has no Node, and the executable has the package's files and text 
   expect(await host.must("quorate explain E_USAGE")).toContain("Nothing was observed or changed");
   const misspelt = await host.exec("cd /tmp; printf 'name: 日本語\\nmembres: {}\\n' > cluster.yaml; quorate plan");
   expect(said(misspelt)).toContain("did you mean `members`?");
+});
+
+test("on a host without libatomic, it takes the one beside itself, and from there no library that the host has", async () => {
+  await host.must("mkdir /opt/copy; mv /usr/local/bin/libatomic.so.1 /opt/copy; cp /usr/local/bin/quorate /opt/copy");
+  onTestFinished(async () => void (await host.must("mv /opt/copy/libatomic.so.1 /usr/local/bin; rm -r /opt/copy")));
+  expect((await host.exec("quorate --version")).stderr).toContain("libatomic.so.1: cannot open shared object file");
+  await host.must("echo planted | tee /opt/copy/libc.so.6 /opt/copy/libstdc++.so.6; ln -s /opt/copy/quorate /opt/link");
+  expect(await host.must("/opt/link explain E_USAGE")).toContain("Nothing was observed or changed");
+  expect(await readFile(`${executable}.licenses.txt`, "utf8")).toContain("GCC RUNTIME LIBRARY EXCEPTION");
 });
 
 test("it creates a cluster, and its units back it up and serve the page", async () => {

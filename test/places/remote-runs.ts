@@ -11,7 +11,6 @@ export type RemoteRun = Pick<Run, keyof Run>;
 /** Starts a program on the operator's machine, with pipes for its input and output. */
 export type Launch = (argv: readonly [string, ...string[]]) => ChildProcess;
 
-
 export class RemoteRuns {
   readonly #driver: ChildProcess;
   readonly #replies: AsyncIterator<string, undefined>;

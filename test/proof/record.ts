@@ -44,7 +44,9 @@ export function openRecord(file: string | undefined): Record {
 function programDigest(): string {
   const hash = createHash("sha256");
   for (const path of globSync(["src/**/*.ts", "test/{proof,fake,host,plan,support}/**/*.ts"], { cwd: project }).sort())
-    hash.update(`${path}
-`).update(readFileSync(join(project, path)));
+    hash
+      .update(`${path}
+`)
+      .update(readFileSync(join(project, path)));
   return hash.digest("hex").slice(0, 16);
 }

@@ -34,11 +34,10 @@ const byCall: Readonly<Record<string, Provide>> = {
   needNewestNpm: orReason(async () => (await import("../package/npms.ts")).needNewestNpm()),
   needOlderNpm: orReason(async () => (await import("../package/npms.ts")).needOlderNpm()),
   needActionlint: orReason(async () => (await import("../package/actionlint.ts")).needActionlint()),
-  builtExecutable: orReason(async () => (await import("../../scripts/release-node.mjs")).releaseNode()),
+  builtExecutable: orReason(async () => (await import("../../scripts/executable.mjs")).partsOfExecutable()),
   needPorcupine: orReason(async () => (await import("../drill/porcupine.ts")).needPorcupine()),
   needTerraform: orReason(async () => (await import("../recipes/terraform.ts")).needTerraform()),
   needFlanneld: orReason(async () => (await import("../layouts/programs.ts")).needFlanneld()),
-  releaseNode: orReason(async () => (await import("../../scripts/release-node.mjs")).releaseNode()),
 };
 
 const byTier: Readonly<Record<string, Provide>> = {

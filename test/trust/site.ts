@@ -108,11 +108,8 @@ export class TrustSite {
   upInProcess(crashAt: number | undefined): Promise<string> {
     const env = { ...process.env, ...(crashAt !== undefined && { CRASH_AT: String(crashAt) }) };
     return new Promise((resolve) => {
-      const child = execFile(
-        process.execPath,
-        [runner, this.file],
-        { env },
-        (_error, stdout, stderr) => resolve(child.signalCode ?? `${String(child.exitCode)} ${stdout}${stderr}`),
+      const child = execFile(process.execPath, [runner, this.file], { env }, (_error, stdout, stderr) =>
+        resolve(child.signalCode ?? `${String(child.exitCode)} ${stdout}${stderr}`),
       );
     });
   }
