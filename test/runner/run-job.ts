@@ -59,6 +59,8 @@ export async function runJob(job: Job, setting: Setting): Promise<Outcome> {
     TMPDIR: scratch,
     QUORATE_REPORT: report,
     QUORATE_OWN_NETWORK: isolate === undefined ? "no" : "yes",
+    // Node would strip the types of the source at each start, and quorate keeps no code below a shared TMPDIR.
+    NODE_COMPILE_CACHE: join(project, ".cache", "node"),
     QUORATE_EXPLORE: String(setting.explored ?? ""),
     // Each start of Node would read these CAs, and only a download needs them.
     NODE_EXTRA_CA_CERTS: downloadingFiles.includes(job.name) ? process.env["NODE_EXTRA_CA_CERTS"] : undefined,
