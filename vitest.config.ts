@@ -1,4 +1,5 @@
 import { defineConfig } from "vitest/config";
+import { readPromises } from "./test/runner/promises.ts";
 
 // Other runs have their etcd on this machine. A test that looks for one does so on a host of the lab.
 process.env["QUORATE_FIND"] = "off";
@@ -6,6 +7,7 @@ process.env["QUORATE_FIND"] = "off";
 const smoke = "test/cli/smoke.e2e.test.ts";
 const shared = {
   setupFiles: ["test/support/property-seed.ts"],
+  tags: readPromises().map(({ tag }) => ({ name: tag })),
   // Nobody waits so long unless something hangs.
   testTimeout: 600_000,
   hookTimeout: 600_000,

@@ -1,3 +1,4 @@
+/** @module-tag promise/no-secrets */
 import { readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";

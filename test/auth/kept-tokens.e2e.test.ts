@@ -1,4 +1,7 @@
-/** curl keeps its token, as Patroni does. etcd must refuse it after a repair: a client that waits never logs in again. */
+/**
+ * curl keeps its token, as Patroni does. etcd must refuse it after a repair: a client that waits never logs in again.
+ * @module-tag promise/logins-go-on
+ */
 import { execFile } from "node:child_process";
 import { readFileSync, rmSync, utimesSync } from "node:fs";
 import { join } from "node:path";

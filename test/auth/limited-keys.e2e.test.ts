@@ -1,4 +1,7 @@
-/** On a real etcd whose roles do not hold, the commands that hand out keys refuse new limited ones. etcdctl judges. */
+/**
+ * On a real etcd whose roles do not hold, the commands that hand out keys refuse new limited ones. etcdctl judges.
+ * @module-tag promise/weak-roles
+ */
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";

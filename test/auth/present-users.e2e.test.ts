@@ -1,4 +1,7 @@
-/** After a backup, the laptop removes a user and replaces a password. Each test goes on from the one before it. */
+/**
+ * After a backup, the laptop removes a user and replaces a password. Each test goes on from the one before it.
+ * @module-tag promise/present-users
+ */
 import { execFileSync } from "node:child_process";
 import { rmSync } from "node:fs";
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from "vitest";

@@ -59,6 +59,7 @@ const all = ["etcd-0", "etcd-1", "etcd-2"];
 
 test(
   "the records switch it on again, with the users and their passwords",
+  { tags: ["promise/present-users"], timeout: limit },
   async () => {
     const { cluster, ...steps } = await scene();
     await steps.fallBehind();
@@ -70,7 +71,6 @@ test(
     expect(await cluster.etcdctl(steps.loginOf("app"), "get", "a")).toBe("a\n1\n");
     expect((await cluster.must("up", "--yes")).stdout).toContain("Nothing to do");
   },
-  limit,
 );
 
 test(

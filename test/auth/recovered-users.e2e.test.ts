@@ -1,3 +1,4 @@
+/** @module-tag promise/present-users */
 import { cpSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";

@@ -1,4 +1,7 @@
-/** The table of SECURITY.md: what each certificate of a cluster from `init` may do. etcdctl judges. */
+/**
+ * The table of SECURITY.md: what each certificate of a cluster from `init` may do. etcdctl judges.
+ * @module-tag promise/rights
+ */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";

@@ -1,4 +1,7 @@
-/** What one machine knows of users and their passwords holds on the others. */
+/**
+ * What one machine knows of users and their passwords holds on the others.
+ * @module-tag promise/present-users
+ */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test, vi } from "vitest";

@@ -1,4 +1,7 @@
-/** `quorate backup` and `quorate backups`, as an operator uses them. */
+/**
+ * `quorate backup` and `quorate backups`, as an operator uses them.
+ * @module-tag promise/backup
+ */
 import { spawn } from "node:child_process";
 import { randomBytes } from "node:crypto";
 import { once } from "node:events";

@@ -1,4 +1,7 @@
-/** Two machines back up one cluster, and one has an older `backup.encrypt`. The real age judges. */
+/**
+ * Two machines back up one cluster, and one has an older `backup.encrypt`. The real age judges.
+ * @module-tag promise/stays-encrypted
+ */
 import { spawnSync } from "node:child_process";
 import { globSync, writeFileSync } from "node:fs";
 import { join } from "node:path";

@@ -41,26 +41,30 @@ test.each(later)(
   },
 );
 
-test("a backup of the oldest etcd restores into a new cluster, with every key as it was", async () => {
-  const old = await usedEtcd(oldest);
-  const desk = new Desk("3.5.30");
-  expect(await desk.ends(0, "backup", "--endpoints", endpointOf(old), "--vault", "vault")).toContain("has no HashKV");
-  const version = "3.6.16";
-  const [client, peer] = await freePorts(2);
-  desk.write("cluster.yaml", {
-    name: "current",
-    hosts: "local",
-    "allow-single": true,
-    tls: "off",
-    etcd: { version },
-    members: { only: { client: { port: client }, peer: { port: peer } } },
-    release: { sources: ["given"], from: etcdFolder(version) },
-  });
-  onTestFinished(async () => void (await desk.ends(0, "stop", "--yes")));
-  await desk.ends(0, "restore", "--vault", "vault", "--yes");
-  const get = ["get", "--prefix", "/", "-w", "json"];
-  const etcdctl = join(etcdFolder(version), "etcdctl");
-  const restored = execFileSync(etcdctl, [`--endpoints=127.0.0.1:${client}`, ...get], { encoding: "utf8" });
-  expect(JSON.parse(restored).kvs).toHaveLength(2);
-  expect(JSON.parse(restored).kvs).toEqual(JSON.parse((await old.etcdctl(...get)).stdout).kvs);
-});
+test(
+  "a backup of the oldest etcd restores into a new cluster, with every key as it was",
+  { tags: ["promise/old-versions"] },
+  async () => {
+    const old = await usedEtcd(oldest);
+    const desk = new Desk("3.5.30");
+    expect(await desk.ends(0, "backup", "--endpoints", endpointOf(old), "--vault", "vault")).toContain("has no HashKV");
+    const version = "3.6.16";
+    const [client, peer] = await freePorts(2);
+    desk.write("cluster.yaml", {
+      name: "current",
+      hosts: "local",
+      "allow-single": true,
+      tls: "off",
+      etcd: { version },
+      members: { only: { client: { port: client }, peer: { port: peer } } },
+      release: { sources: ["given"], from: etcdFolder(version) },
+    });
+    onTestFinished(async () => void (await desk.ends(0, "stop", "--yes")));
+    await desk.ends(0, "restore", "--vault", "vault", "--yes");
+    const get = ["get", "--prefix", "/", "-w", "json"];
+    const etcdctl = join(etcdFolder(version), "etcdctl");
+    const restored = execFileSync(etcdctl, [`--endpoints=127.0.0.1:${client}`, ...get], { encoding: "utf8" });
+    expect(JSON.parse(restored).kvs).toHaveLength(2);
+    expect(JSON.parse(restored).kvs).toEqual(JSON.parse((await old.etcdctl(...get)).stdout).kvs);
+  },
+);

@@ -1,4 +1,7 @@
-/** Restores local members with real etcd. */
+/**
+ * Restores local members with real etcd.
+ * @module-tag promise/restore
+ */
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";

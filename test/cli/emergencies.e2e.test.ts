@@ -1,6 +1,7 @@
 /**
  * Runs the commands of docs/emergencies.md in the states for which its tables advise them, on a cluster that quorate
  * has built. etcdctl judges the result on every member. The tests build on each other.
+ * @module-tag promise/advised-repairs
  */
 import { readFileSync } from "node:fs";
 import { afterAll, beforeAll, expect, test } from "vitest";

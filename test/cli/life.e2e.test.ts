@@ -1,3 +1,4 @@
+/** @module-tag promise/local-cluster */
 import { existsSync, readdirSync, readFileSync, rmSync, statSync } from "node:fs";
 import { appendFile, writeFile } from "node:fs/promises";
 import { execFileSync } from "node:child_process";

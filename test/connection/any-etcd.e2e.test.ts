@@ -1,4 +1,7 @@
-/** etcd processes that quorate did not build, reached with endpoints and files alone, and judged by etcd's tools. */
+/**
+ * etcd processes that quorate did not build, reached with endpoints and files alone, and judged by etcd's tools.
+ * @module-tag promise/endpoints
+ */
 import { execFileSync } from "node:child_process";
 import { generateKeyPairSync } from "node:crypto";
 import { mkdtempSync, writeFileSync } from "node:fs";

@@ -1,12 +1,12 @@
 /** Named disasters: tests in `test/lab/disasters-*.lab.test.ts`, of which table.test.ts makes the table in the docs. */
-import { afterAll, expect, test } from "vitest";
+import { afterAll, expect, test, type TestOptions } from "vitest";
 import { createLab, tutorialHosts, type Lab, type LabOptions } from "../lab/lab.ts";
 import { Operator, type OperatorOptions } from "../lab/operator.ts";
 import { KnownClients } from "./clients.ts";
 import { Scene } from "./scene.ts";
 
 /** Name and outcome must be string literals. A disaster must leave a cluster that is as the file says. */
-type Disaster = (name: string, outcome: string, happen: (scene: Scene) => Promise<void>) => void;
+type Disaster = (name: string, outcome: string, happen: (scene: Scene) => Promise<void>, options?: TestOptions) => void;
 
 /** Files beside those of a member, which nothing may touch. */
 const bystanders = "/var/lib/etcd.other /var/lib/etcd-other /etc/systemd/system/etcd-other.service /opt/other";
@@ -36,8 +36,8 @@ export function disastersOf(
     return scene;
   }
 
-  return (name, outcome, happen) =>
-    test(`${name}: ${outcome}`, async () => {
+  return (name, outcome, happen, options = {}) =>
+    test(`${name}: ${outcome}`, options, async () => {
       const scene = intact ?? (await build());
       intact = undefined;
       scene.clients = new KnownClients(() => scene.operator);

@@ -37,35 +37,43 @@ const raftIndex = async (): Promise<number> =>
   Math.max(...(await endpoint<{ Status: { raftIndex: number } }>("status")).map(({ Status }) => Status.raftIndex));
 
 // doctor gives the hashes 3 s, so this file runs alone.
-it("reads every source of all members from one endpoint, and proposes only its check of each", async () => {
-  const before = await raftIndex();
-  const examined = await examine({}, { endpoints: [etcd.members[0]?.clientUrl ?? ""] });
-  await expect.poll(raftIndex, { timeout: 60_000 }).toBe(before + 3);
-  const { members, usage } = examined.evidence;
-  const hashes = await endpoint<{ HashKV: { hash: number } }>("hashkv");
-  expect(statusesOf(examined).map(({ hash }) => hash?.hash)).toEqual(hashes.map(({ HashKV }) => HashKV.hash));
-  expect(statusesOf(examined)[0]).toMatchObject({
-    v2: { status: 404 },
-    gateway: { status: 200 },
-    quotaBytes: 2 ** 31,
-  });
-  expect(members.map(({ metrics }) => metrics?.second?.values["etcd_debugging_mvcc_keys_total"])).toEqual([2, 2, 2]);
-  expect(members[2]?.served?.peer?.names).toContain("127.0.0.1");
-  expect(usage).toMatchObject({
-    isWhole: true,
-    total: { keys: 2, bytes: 49 },
-    mostRewritten: [{ name: "/jobs/hot" }],
-  });
-});
+it(
+  "reads every source of all members from one endpoint, and proposes only its check of each",
+  { tags: ["promise/doctor-reads"] },
+  async () => {
+    const before = await raftIndex();
+    const examined = await examine({}, { endpoints: [etcd.members[0]?.clientUrl ?? ""] });
+    await expect.poll(raftIndex, { timeout: 60_000 }).toBe(before + 3);
+    const { members, usage } = examined.evidence;
+    const hashes = await endpoint<{ HashKV: { hash: number } }>("hashkv");
+    expect(statusesOf(examined).map(({ hash }) => hash?.hash)).toEqual(hashes.map(({ HashKV }) => HashKV.hash));
+    expect(statusesOf(examined)[0]).toMatchObject({
+      v2: { status: 404 },
+      gateway: { status: 200 },
+      quotaBytes: 2 ** 31,
+    });
+    expect(members.map(({ metrics }) => metrics?.second?.values["etcd_debugging_mvcc_keys_total"])).toEqual([2, 2, 2]);
+    expect(members[2]?.served?.peer?.names).toContain("127.0.0.1");
+    expect(usage).toMatchObject({
+      isWhole: true,
+      total: { keys: 2, bytes: 49 },
+      mostRewritten: [{ name: "/jobs/hot" }],
+    });
+  },
+);
 
-it("gives the same answer from its bundle, which has no value, private key or masked name", async () => {
-  const bundle = join(etcd.folder, "case.json");
-  const logs = etcd.members.map(({ logFile }) => logFile);
-  const examined = await examine({ bundle, logs, maskKeys: true });
-  expect(examined.evidence.members.map(({ name, log }) => log && name)).toEqual(["m1", "m2", "m3"]);
-  expect(await doctor({ from: bundle })).toEqual(examined);
-  expect(readFileSync(bundle, "utf8")).not.toMatch(/a-value-to-hide|PRIVATE KEY|jobs/);
-});
+it(
+  "gives the same answer from its bundle, which has no value, private key or masked name",
+  { tags: ["promise/doctor-reads"] },
+  async () => {
+    const bundle = join(etcd.folder, "case.json");
+    const logs = etcd.members.map(({ logFile }) => logFile);
+    const examined = await examine({ bundle, logs, maskKeys: true });
+    expect(examined.evidence.members.map(({ name, log }) => log && name)).toEqual(["m1", "m2", "m3"]);
+    expect(await doctor({ from: bundle })).toEqual(examined);
+    expect(readFileSync(bundle, "utf8")).not.toMatch(/a-value-to-hide|PRIVATE KEY|jobs/);
+  },
+);
 
 it("calls a cluster that refuses the login not examined, and saves no password", async () => {
   await etcd.etcdctl("user", "add", "root:right-password");

@@ -1,4 +1,7 @@
-/** Four cases of `npm run test:edits` in which a release has cut members off, or has not finished. */
+/**
+ * Four cases of `npm run test:edits` in which a release has cut members off, or has not finished.
+ * @module-tag promise/edits
+ */
 import { join } from "node:path";
 import { afterAll, test } from "vitest";
 import { project } from "../lab/folders.ts";

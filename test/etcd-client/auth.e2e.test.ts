@@ -1,3 +1,4 @@
+/** @module-tag promise/versions */
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { etcdErrorName, openClient, prefixEnd, type EtcdClient, type UserCredentials } from "./client.ts";
 import { EtcdError } from "../../src/adapters/etcd/cluster.ts";

@@ -1,3 +1,4 @@
+/** @module-tag promise/versions */
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { compare, etcdErrorName, op, openClient, prefixEnd, type EtcdClient } from "./client.ts";
 import { EtcdError } from "../../src/adapters/etcd/cluster.ts";

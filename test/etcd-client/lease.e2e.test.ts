@@ -1,3 +1,4 @@
+/** @module-tag promise/versions */
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { openClient, type EtcdClient } from "./client.ts";
 import { testedVersions } from "../support/etcd-binaries.ts";

@@ -1,3 +1,4 @@
+/** @module-tag promise/versions */
 import { expect, it, onTestFinished } from "vitest";
 import { failureCodes } from "../../src/adapters/etcd/cluster.ts";
 import { openCluster } from "../../src/adapters/etcd/grpc-cluster.ts";

@@ -1,3 +1,4 @@
+/** @module-tag promise/versions */
 import { execFileSync } from "node:child_process";
 import { createWriteStream, existsSync } from "node:fs";
 import { join } from "node:path";

@@ -1,3 +1,4 @@
+/** @module-tag promise/versions */
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { openClient, prefixEnd, type EtcdClient, type WatchBatch, type WatchOptions } from "./client.ts";
 import type { EtcdError } from "../../src/adapters/etcd/cluster.ts";

@@ -1,3 +1,4 @@
+/** @module-tag promise/versions */
 import { afterAll, beforeAll, describe } from "vitest";
 import { openCluster } from "../../src/adapters/etcd/grpc-cluster.ts";
 import { testedVersions } from "../support/etcd-binaries.ts";

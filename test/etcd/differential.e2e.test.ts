@@ -1,3 +1,4 @@
+/** @module-tag promise/versions */
 import { fileURLToPath } from "node:url";
 import {
   credentials,

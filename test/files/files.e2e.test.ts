@@ -76,33 +76,37 @@ describe.each(minorVersions)("a snapshot of etcd %s", (version) => {
     await run("keys diff s.db one/a");
   });
 
-  test("becomes data folders on which three members serve the keys at a higher revision", async () => {
-    const etcd = await realEtcd({ version, size: 3, tls: false, start: false, args: quick });
-    onTestFinished(() => etcd.remove());
-    const members = etcd.members.map(({ name, peerUrl }) => `${name}=${peerUrl}`).join(",");
-    const restored = await json(`restore --snapshot s.db --to-dir new --initial-cluster ${members}`);
-    for (const member of etcd.members) {
-      rmSync(member.dataDir, { recursive: true, force: true });
-      renameSync(join(source.folder, "new", member.name), member.dataDir);
-      member.start();
-    }
-    await etcd.ready();
-    const found = await ask(etcd, "get", "", "--prefix");
-    expect(found.kvs).toEqual(saved.kvs);
-    expect(String(found.header.revision)).toBe(restored.bumpedTo);
-    expect(found.header.revision).toBeGreaterThan(saved.header.revision + 1e9 - 1);
-    expect((await etcd.etcdctl("get", "/app/hot", `--rev=${saved.header.revision}`)).stderr).toContain("compacted");
-    const listed = (await etcd.etcdctl("member", "list")).stdout.trim().split("\n");
-    expect(listed.map((line) => line.split(", ")[0] ?? "").sort()).toEqual(
-      restored.members.map(({ id }: { id: string }) => id).sort(),
-    );
-    await ask(etcd, "put", "/after", "1");
-    await etcd.members[0]!.kill();
-    etcd.members[0]!.start();
-    await etcd.ready();
-    const again = await ask(etcd, `--endpoints=${etcd.members[0]!.clientUrl}`, "get", "/after");
-    expect(again.kvs[0].mod_revision).toBe(found.header.revision + 1);
-  });
+  test(
+    "becomes data folders on which three members serve the keys at a higher revision",
+    { tags: ["promise/new-directories"] },
+    async () => {
+      const etcd = await realEtcd({ version, size: 3, tls: false, start: false, args: quick });
+      onTestFinished(() => etcd.remove());
+      const members = etcd.members.map(({ name, peerUrl }) => `${name}=${peerUrl}`).join(",");
+      const restored = await json(`restore --snapshot s.db --to-dir new --initial-cluster ${members}`);
+      for (const member of etcd.members) {
+        rmSync(member.dataDir, { recursive: true, force: true });
+        renameSync(join(source.folder, "new", member.name), member.dataDir);
+        member.start();
+      }
+      await etcd.ready();
+      const found = await ask(etcd, "get", "", "--prefix");
+      expect(found.kvs).toEqual(saved.kvs);
+      expect(String(found.header.revision)).toBe(restored.bumpedTo);
+      expect(found.header.revision).toBeGreaterThan(saved.header.revision + 1e9 - 1);
+      expect((await etcd.etcdctl("get", "/app/hot", `--rev=${saved.header.revision}`)).stderr).toContain("compacted");
+      const listed = (await etcd.etcdctl("member", "list")).stdout.trim().split("\n");
+      expect(listed.map((line) => line.split(", ")[0] ?? "").sort()).toEqual(
+        restored.members.map(({ id }: { id: string }) => id).sort(),
+      );
+      await ask(etcd, "put", "/after", "1");
+      await etcd.members[0]!.kill();
+      etcd.members[0]!.start();
+      await etcd.ready();
+      const again = await ask(etcd, `--endpoints=${etcd.members[0]!.clientUrl}`, "get", "/after");
+      expect(again.kvs[0].mod_revision).toBe(found.header.revision + 1);
+    },
+  );
 
   test("gives chosen keys back to the running cluster", async () => {
     await ask(source, "del", "/r/pods/1", "--prefix");

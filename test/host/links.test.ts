@@ -23,7 +23,7 @@ describe("make-directory as root", () => {
   };
   const modeOfVictim = async (): Promise<number> => (await stat(join(folder, "victim"))).mode & 0o777;
 
-  test("refuses a link of another user", async () => {
+  test("refuses a link of another user", { tags: ["promise/links"] }, async () => {
     const link = join(folder, "data");
     await symlink(join(folder, "victim"), link);
     if (process.geteuid?.() === 0) lchownSync(link, 65_534, 65_534);

@@ -1,4 +1,7 @@
-/** Adopted members that differ from the cluster file, at the adoption or later. */
+/**
+ * Adopted members that differ from the cluster file, at the adoption or later.
+ * @module-tag promise/adopt
+ */
 import { appendFile, rm } from "node:fs/promises";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { tutorialCertificates } from "./by-hand.ts";

@@ -62,15 +62,21 @@ disaster(
     await refusesRestore(scene, "E_BACKUP_SIGNATURE", forged.name);
     await restoresTo(scene, forged, forged.name, "--allow-unsigned");
   },
+  { tags: ["promise/signed-backups"] },
 );
 
-disaster("the backup is truncated", "listed as damaged and refused; the cluster is untouched", async (scene) => {
-  const { fileOf } = await newVaults(scene);
-  const backup = await backUp(scene);
-  truncateSync(fileOf(backup), backup.bytes - 1);
-  await scene.fails("damaged", "backups");
-  await refusesRestore(scene, "E_BACKUP_DAMAGED", backup.name);
-});
+disaster(
+  "the backup is truncated",
+  "listed as damaged and refused; the cluster is untouched",
+  async (scene) => {
+    const { fileOf } = await newVaults(scene);
+    const backup = await backUp(scene);
+    truncateSync(fileOf(backup), backup.bytes - 1);
+    await scene.fails("damaged", "backups");
+    await refusesRestore(scene, "E_BACKUP_DAMAGED", backup.name);
+  },
+  { tags: ["promise/signed-backups"] },
+);
 
 disaster("blocks of the backup are re-ordered", "refused; the cluster is untouched", async (scene) => {
   const { fileOf } = await newVaults(scene);

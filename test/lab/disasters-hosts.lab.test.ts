@@ -73,4 +73,5 @@ disaster(
     expect(caOf(scene.operator)).toBe(ca);
     await scene.must("backup");
   },
+  { tags: ["promise/all-lost"] },
 );

@@ -32,46 +32,60 @@ async function get(port: number, path: string): Promise<string> {
   return (await execute(["nsenter", `--target=${host.init}`, "--net", process.execPath, "-e", script])).stdout;
 }
 
-test("the host has no Node, and the executable has the package's files and text libraries", async () => {
-  expect(await host.must("find / -xdev -type f \\( -name node -o -name nodejs -o -name 'libnode*' \\)")).toBe("");
-  const { version } = JSON.parse(await readFile(join(project, "package.json"), "utf8")) as { version: string };
-  expect(await host.exec("quorate --version")).toMatchObject({ code: 0, stdout: `${version}\n`, stderr: "" });
-  expect(await host.must("quorate explain E_USAGE")).toContain("Nothing was observed or changed");
-  const misspelt = await host.exec("cd /tmp; printf 'name: 日本語\\nmembres: {}\\n' > cluster.yaml; quorate plan");
-  expect(said(misspelt)).toContain("did you mean `members`?");
-});
+test(
+  "the host has no Node, and the executable has the package's files and text libraries",
+  { tags: ["promise/executable"] },
+  async () => {
+    expect(await host.must("find / -xdev -type f \\( -name node -o -name nodejs -o -name 'libnode*' \\)")).toBe("");
+    const { version } = JSON.parse(await readFile(join(project, "package.json"), "utf8")) as { version: string };
+    expect(await host.exec("quorate --version")).toMatchObject({ code: 0, stdout: `${version}\n`, stderr: "" });
+    expect(await host.must("quorate explain E_USAGE")).toContain("Nothing was observed or changed");
+    const misspelt = await host.exec("cd /tmp; printf 'name: 日本語\\nmembres: {}\\n' > cluster.yaml; quorate plan");
+    expect(said(misspelt)).toContain("did you mean `members`?");
+  },
+);
 
-test("on a host without libatomic, it takes the one beside itself, and from there no library that the host has", async () => {
-  await host.must("mkdir /opt/copy; mv /usr/local/bin/libatomic.so.1 /opt/copy; cp /usr/local/bin/quorate /opt/copy");
-  onTestFinished(async () => void (await host.must("mv /opt/copy/libatomic.so.1 /usr/local/bin; rm -r /opt/copy")));
-  expect((await host.exec("quorate --version")).stderr).toContain("libatomic.so.1: cannot open shared object file");
-  await host.must("echo planted | tee /opt/copy/libc.so.6 /opt/copy/libstdc++.so.6; ln -s /opt/copy/quorate /opt/link");
-  expect(await host.must("/opt/link explain E_USAGE")).toContain("Nothing was observed or changed");
-  expect(await readFile(`${executable}.licenses.txt`, "utf8")).toContain("GCC RUNTIME LIBRARY EXCEPTION");
-});
+test(
+  "on a host without libatomic, it takes the one beside itself, and from there no library that the host has",
+  { tags: ["promise/executable"] },
+  async () => {
+    await host.must("mkdir /opt/copy; mv /usr/local/bin/libatomic.so.1 /opt/copy; cp /usr/local/bin/quorate /opt/copy");
+    onTestFinished(async () => void (await host.must("mv /opt/copy/libatomic.so.1 /usr/local/bin; rm -r /opt/copy")));
+    expect((await host.exec("quorate --version")).stderr).toContain("libatomic.so.1: cannot open shared object file");
+    await host.must(
+      "echo planted | tee /opt/copy/libc.so.6 /opt/copy/libstdc++.so.6; ln -s /opt/copy/quorate /opt/link",
+    );
+    expect(await host.must("/opt/link explain E_USAGE")).toContain("Nothing was observed or changed");
+    expect(await readFile(`${executable}.licenses.txt`, "utf8")).toContain("GCC RUNTIME LIBRARY EXCEPTION");
+  },
+);
 
-test("it creates a cluster, and its units back it up and serve the page", async () => {
-  const file = `name: own\nhosts: local\nallow-single: true\nmembers: { a: {} }
+test(
+  "it creates a cluster, and its units back it up and serve the page",
+  { tags: ["promise/executable"] },
+  async () => {
+    const file = `name: own\nhosts: local\nallow-single: true\nmembers: { a: {} }
 release: { sources: [given], from: /opt/3.5.30 }\nbackup: { every: 1h, to: [/root/vault] }\n`;
-  // On a real machine, the unit's own /proc has the same boot ID as that of the machine.
-  await host.must("umount /proc/sys/kernel/random/boot_id; mkdir /root/own");
-  await writeFile(join(host.root, "root/own/cluster.yaml"), file);
-  const quorate = (words: string): Promise<string> => host.must(`cd /root/own; quorate ${words}`);
-  await quorate("up --yes");
-  await quorate("backup schedule");
-  await eventually(() => host.must("journalctl -u quorate-backup-own")).toContain("Finished");
-  expect(await quorate("backups --json")).toContain("provenAt");
-  await quorate("serve --install");
-  expect(await host.must("cat /etc/systemd/system/quorate-serve.service")).toMatch(
-    /^ExecStart="?\/usr\/local\/bin\/quorate"? "?serve/m,
-  );
-  for (const name of ["index.html", "page.js", "page.css", "icon.svg"]) {
-    const built = await readFile(join(project, "dist", "page", name), "utf8");
-    expect(await get(9379, name === "index.html" ? "/" : `/${name}`)).toBe(built);
-  }
-  await eventually(() => host.must("journalctl -u quorate-serve")).toContain("own: healthy");
-  await quorate("serve --install --remove");
-});
+    // On a real machine, the unit's own /proc has the same boot ID as that of the machine.
+    await host.must("umount /proc/sys/kernel/random/boot_id; mkdir /root/own");
+    await writeFile(join(host.root, "root/own/cluster.yaml"), file);
+    const quorate = (words: string): Promise<string> => host.must(`cd /root/own; quorate ${words}`);
+    await quorate("up --yes");
+    await quorate("backup schedule");
+    await eventually(() => host.must("journalctl -u quorate-backup-own")).toContain("Finished");
+    expect(await quorate("backups --json")).toContain("provenAt");
+    await quorate("serve --install");
+    expect(await host.must("cat /etc/systemd/system/quorate-serve.service")).toMatch(
+      /^ExecStart="?\/usr\/local\/bin\/quorate"? "?serve/m,
+    );
+    for (const name of ["index.html", "page.js", "page.css", "icon.svg"]) {
+      const built = await readFile(join(project, "dist", "page", name), "utf8");
+      expect(await get(9379, name === "index.html" ? "/" : `/${name}`)).toBe(built);
+    }
+    await eventually(() => host.must("journalctl -u quorate-serve")).toContain("own: healthy");
+    await quorate("serve --install --remove");
+  },
+);
 
 describe("without /proc, root, an entry in /etc/passwd, and any tool but sh, rm and sleep", () => {
   const endpoints = "--endpoints 127.0.0.1:4379";

@@ -32,11 +32,11 @@ async function quorate(...args: string[]): Promise<string> {
 
 const value = async (): Promise<string> => (await operator.etcdctl(["get", "/a", "--print-value-only"])).stdout.trim();
 
-test("up forms the cluster", async () => {
+test("up forms the cluster", { tags: ["promise/macos"] }, async () => {
   expect(await quorate("up", "--yes")).toMatch(healthLine("10.66.3.86"));
 });
 
-test("a backup is restore-tested", async () => {
+test("a backup is restore-tested", { tags: ["promise/macos"] }, async () => {
   await operator.etcdctl(["put", "/a", "saved"]);
   await quorate("backup");
   expect(await quorate("backups", "--json")).toMatch(/"provenAt": ?"/);

@@ -47,17 +47,21 @@ async function underClients(title: string, failAndHeal: () => Promise<void>): Pr
   }
 }
 
-test("a member whose database is damaged is rebuilt in place, and its data is kept", async () => {
-  const host = lab.host("etcd-host2");
-  await underClients("damaged database", async () => {
-    const damage = "dd if=/dev/urandom of=/var/lib/etcd/member/snap/db bs=4096 count=2 conv=notrunc";
-    await host.must(`systemctl stop etcd && ${damage} && systemctl start --no-block etcd`);
-    await serving.logged("healing is done: rebuild etcd-host2");
-  });
-  expect(await voters(operator)).toEqual(three);
-  expect(await host.must("ls /var/lib")).toMatch(/^etcd\.aside-/m);
-  await nothingToDo(operator);
-});
+test(
+  "a member whose database is damaged is rebuilt in place, and its data is kept",
+  { tags: ["promise/healing"] },
+  async () => {
+    const host = lab.host("etcd-host2");
+    await underClients("damaged database", async () => {
+      const damage = "dd if=/dev/urandom of=/var/lib/etcd/member/snap/db bs=4096 count=2 conv=notrunc";
+      await host.must(`systemctl stop etcd && ${damage} && systemctl start --no-block etcd`);
+      await serving.logged("healing is done: rebuild etcd-host2");
+    });
+    expect(await voters(operator)).toEqual(three);
+    expect(await host.must("ls /var/lib")).toMatch(/^etcd\.aside-/m);
+    await nothingToDo(operator);
+  },
+);
 
 test("the leader's host dies, and the spare takes its place", async () => {
   await leadBy(operator, "etcd-host1");

@@ -1,4 +1,7 @@
-/** A member that the first round of a recovery stops is started only by the round that has replaced its data. */
+/**
+ * A member that the first round of a recovery stops is started only by the round that has replaced its data.
+ * @module-tag promise/recover
+ */
 import { rm } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";

@@ -1,4 +1,7 @@
-/** A Compose project, with quorate on its host. */
+/**
+ * A Compose project, with quorate on its host.
+ * @module-tag promise/docker
+ */
 import { afterAll } from "vitest";
 import { needClients } from "../recovery/real-clients.ts";
 import { Scene } from "./anywhere.ts";

@@ -1,3 +1,4 @@
+/** @module-tag promise/kubeadm */
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { needClients } from "../recovery/real-clients.ts";

@@ -1,4 +1,7 @@
-/** A StatefulSet on a real node, with TLS, a password, a user other than root, and `fsGroup`. */
+/**
+ * A StatefulSet on a real node, with TLS, a password, a user other than root, and `fsGroup`.
+ * @module-tag promise/pods
+ */
 import { afterAll, expect, test } from "vitest";
 import type { UpgradeCheck } from "../../src/index.ts";
 import { needClients } from "../recovery/real-clients.ts";

@@ -1,4 +1,7 @@
-/** The short way through quorate's own units: form, break, repair, back up, restore. The tests build on each other. */
+/**
+ * The short way through quorate's own units: form, break, repair, back up, restore. The tests build on each other.
+ * @module-tag promise/units
+ */
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { Scene } from "../disasters/scene.ts";
 import { recover } from "../recovery/lab-scene.ts";

@@ -54,12 +54,16 @@ async function expectAsBeforeDeletion(namespace: string): Promise<void> {
   expect(await run(`-n ${namespace} get configmaps -o name`)).not.toContain("earlier");
 }
 
-test("on the node, without a file, its objects come back from the WAL", async () => {
-  await fillAndDelete("shop");
-  const printed = await here.must("restore --namespace shop --before-deletion --yes");
-  expect(printed).toMatch(/values +\d+ found in the WAL of etcd-host0/);
-  await expectAsBeforeDeletion("shop");
-}, 900_000);
+test(
+  "on the node, without a file, its objects come back from the WAL",
+  { tags: ["promise/namespace"], timeout: 900_000 },
+  async () => {
+    await fillAndDelete("shop");
+    const printed = await here.must("restore --namespace shop --before-deletion --yes");
+    expect(printed).toMatch(/values +\d+ found in the WAL of etcd-host0/);
+    await expectAsBeforeDeletion("shop");
+  },
+);
 
 test("over SSH, they come back too", async () => {
   const operator = await Operator.of(lab);

@@ -1,4 +1,7 @@
-/** What the last release's repairs have stored on a container's volume. */
+/**
+ * What the last release's repairs have stored on a container's volume.
+ * @module-tag promise/stored-data
+ */
 import { beforeAll } from "vitest";
 import { ofLastRelease } from "../releases/each-release.ts";
 import { buildLastRelease } from "../releases/releases.ts";

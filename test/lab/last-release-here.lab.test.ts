@@ -1,4 +1,7 @@
-/** What the last release's repair on this machine has stored. */
+/**
+ * What the last release's repair on this machine has stored.
+ * @module-tag promise/stored-data
+ */
 import { beforeAll } from "vitest";
 import { ofLastRelease } from "../releases/each-release.ts";
 import { buildLastRelease } from "../releases/releases.ts";

@@ -1,4 +1,7 @@
-/** One short life of `npm run test:edits -- --lives`, with the faults that have done most harm. */
+/**
+ * One short life of `npm run test:edits -- --lives`, with the faults that have done most harm.
+ * @module-tag promise/lost-host
+ */
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test } from "vitest";

@@ -25,42 +25,48 @@ async function withLog() {
   return { lab, operator, host, ends, isLogged, lineOf, clearLog: () => host.must("rm -rf /var/log/sudo-io/*") };
 }
 
-test("no key or data is recorded until that is accepted, and a listed client's renewal sends no key", async () => {
-  const { operator, host, ends, isLogged, lineOf, clearLog } = await withLog();
-  expect(await ends(1, "up --yes")).toMatch(/E_SUDO_LOGS_INPUT.*records its input on etcd-host0, so .*tls.keys: host/);
-  await appendFile(operator.file, "tls: { keys: host }\n");
-  expect(await ends(0, "up --yes")).not.toContain("E_SUDO_LOGS_INPUT");
-  expect(await isLogged(await lineOf("/etc/*/*/lab/live/peer.pem"))).toBe(true);
-  expect(await isLogged(await lineOf("/etc/*/*/lab/live/peer-key.pem"))).toBe(false);
+test(
+  "no key or data is recorded until that is accepted, and a listed client's renewal sends no key",
+  { tags: ["promise/logged-input"], timeout: 600_000 },
+  async () => {
+    const { operator, host, ends, isLogged, lineOf, clearLog } = await withLog();
+    expect(await ends(1, "up --yes")).toMatch(
+      /E_SUDO_LOGS_INPUT.*records its input on etcd-host0, so .*tls.keys: host/,
+    );
+    await appendFile(operator.file, "tls: { keys: host }\n");
+    expect(await ends(0, "up --yes")).not.toContain("E_SUDO_LOGS_INPUT");
+    expect(await isLogged(await lineOf("/etc/*/*/lab/live/peer.pem"))).toBe(true);
+    expect(await isLogged(await lineOf("/etc/*/*/lab/live/peer-key.pem"))).toBe(false);
 
-  const [cert, key] = ["/etc/kubernetes/etcd/kube-apiserver.pem", "/etc/kubernetes/etcd/kube-apiserver-key.pem"];
-  await appendFile(operator.file, "clients: { kube-apiserver: { hosts: [etcd-host0, etcd-host1] } }\n");
-  expect(await ends(1, "up --yes")).toMatch(/E_SUDO_LOGS_INPUT.*a client's private key.*--accept-logged-input/);
-  expect((await host.exec(`test -e ${key}`)).code).toBe(1);
-  await ends(0, "up --yes --accept-logged-input");
-  const before = { cert: await host.must(`cat ${cert}`), key: await lineOf(key) };
-  expect(await isLogged(before.key)).toBe(true);
+    const [cert, key] = ["/etc/kubernetes/etcd/kube-apiserver.pem", "/etc/kubernetes/etcd/kube-apiserver-key.pem"];
+    await appendFile(operator.file, "clients: { kube-apiserver: { hosts: [etcd-host0, etcd-host1] } }\n");
+    expect(await ends(1, "up --yes")).toMatch(/E_SUDO_LOGS_INPUT.*a client's private key.*--accept-logged-input/);
+    expect((await host.exec(`test -e ${key}`)).code).toBe(1);
+    await ends(0, "up --yes --accept-logged-input");
+    const before = { cert: await host.must(`cat ${cert}`), key: await lineOf(key) };
+    expect(await isLogged(before.key)).toBe(true);
 
-  await clearLog();
-  await ends(0, "certs renew --force --yes");
-  expect(await host.must(`cat ${cert}`)).not.toBe(before.cert);
-  expect([await lineOf(key), await isLogged(before.key), await isLogged(await lineOf(cert))]).toEqual([
-    before.key,
-    false,
-    true,
-  ]);
-  expect(await host.must(`openssl x509 -noout -pubkey -in ${cert}`)).toBe(
-    await host.must(`openssl pkey -pubout -in ${key}`),
-  );
-  await host.must(`openssl verify -purpose sslclient -CAfile /etc/*/*/lab/live/ca.pem ${cert}`);
-  await ends(0, "plan");
+    await clearLog();
+    await ends(0, "certs renew --force --yes");
+    expect(await host.must(`cat ${cert}`)).not.toBe(before.cert);
+    expect([await lineOf(key), await isLogged(before.key), await isLogged(await lineOf(cert))]).toEqual([
+      before.key,
+      false,
+      true,
+    ]);
+    expect(await host.must(`openssl x509 -noout -pubkey -in ${cert}`)).toBe(
+      await host.must(`openssl pkey -pubout -in ${key}`),
+    );
+    await host.must(`openssl verify -purpose sslclient -CAfile /etc/*/*/lab/live/ca.pem ${cert}`);
+    await ends(0, "plan");
 
-  await ends(0, "backup");
-  const pid = await host.must("systemctl show --value --property=MainPID etcd");
-  expect(await ends(1, "restore --yes")).toMatch(/E_SUDO_LOGS_INPUT.*--accept-logged-input/);
-  expect(await host.must("systemctl show --value --property=MainPID etcd")).toBe(pid);
-  await ends(0, "restore --yes --accept-logged-input");
-}, 600_000);
+    await ends(0, "backup");
+    const pid = await host.must("systemctl show --value --property=MainPID etcd");
+    expect(await ends(1, "restore --yes")).toMatch(/E_SUDO_LOGS_INPUT.*--accept-logged-input/);
+    expect(await host.must("systemctl show --value --property=MainPID etcd")).toBe(pid);
+    await ends(0, "restore --yes --accept-logged-input");
+  },
+);
 
 test("the shared records reach such a host without the hashes of passwords", async () => {
   const { operator, host, ends, isLogged } = await withLog();

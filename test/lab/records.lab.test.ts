@@ -21,42 +21,50 @@ describe("an operator's records", () => {
     await lab.destroy();
   });
 
-  test("can be exported, and imported on a colleague's machine, which then works like the first", async () => {
-    const passphrase = join(lab.folder, "passphrase");
-    writeFileSync(passphrase, "correct horse battery staple\n", { mode: 0o600 });
-    const exported = await first.quorate(["state", "export", "state.age", "--passphrase-file", passphrase]);
-    expect(exported.code, said(exported)).toBe(0);
-    const colleague = await Operator.of(lab, secured);
-    const before = await colleague.quorate(["plan"]);
-    expect(`${before.stdout}${before.stderr}`).toContain("E_TRUST_REPLACED");
-    const imported = await colleague.quorate([
-      ...["state", "import", join(first.folder, "state.age"), "--passphrase-file", passphrase],
-    ]);
-    expect(imported.code, said(imported)).toBe(0);
-    const plan = await colleague.quorate(["plan"]);
-    expect(plan.code, said(plan)).toBe(0);
-    const issued = await colleague.quorate(["certs", "issue", "backup"]);
-    expect(issued.code, said(issued)).toBe(0);
-  });
+  test(
+    "can be exported, and imported on a colleague's machine, which then works like the first",
+    { tags: ["promise/lost-records"] },
+    async () => {
+      const passphrase = join(lab.folder, "passphrase");
+      writeFileSync(passphrase, "correct horse battery staple\n", { mode: 0o600 });
+      const exported = await first.quorate(["state", "export", "state.age", "--passphrase-file", passphrase]);
+      expect(exported.code, said(exported)).toBe(0);
+      const colleague = await Operator.of(lab, secured);
+      const before = await colleague.quorate(["plan"]);
+      expect(`${before.stdout}${before.stderr}`).toContain("E_TRUST_REPLACED");
+      const imported = await colleague.quorate([
+        ...["state", "import", join(first.folder, "state.age"), "--passphrase-file", passphrase],
+      ]);
+      expect(imported.code, said(imported)).toBe(0);
+      const plan = await colleague.quorate(["plan"]);
+      expect(plan.code, said(plan)).toBe(0);
+      const issued = await colleague.quorate(["certs", "issue", "backup"]);
+      expect(issued.code, said(issued)).toBe(0);
+    },
+  );
 
-  test("can be rebuilt from the hosts when they are lost, but the CA has to be replaced", async () => {
-    const later = await Operator.of(lab, secured);
-    const rebuilt = await later.quorate(["state", "rebuild", "--yes"]);
-    expect(rebuilt.code, said(rebuilt)).toBe(0);
-    expect(rebuilt.stdout).toContain("Rebuilt the records of lab from etcd-host0, etcd-host1, etcd-host2");
-    const plan = await later.quorate(["plan"]);
-    expect(plan.code, said(plan)).toBe(0);
-    const log = await later.quorate(["log"]);
-    expect(log.stdout).toContain("quorate up");
-    // The hosts know the client that the colleague has issued a certificate to.
-    expect(await expectExit(later, 3, "certs", "rotate-ca", "--yes")).toMatch(/E_CA_WAITS[^]*backup/);
-    const issued = await later.quorate(["certs", "issue", "backup"]);
-    expect(issued.code, said(issued)).toBe(0);
-    const after = await later.quorate(["up", "--yes"]);
-    expect(after.code, said(after)).toBe(0);
-    for (const host of lab.hosts) expect(after.stdout).toMatch(healthLine(host.address));
-    newest = later;
-  });
+  test(
+    "can be rebuilt from the hosts when they are lost, but the CA has to be replaced",
+    { tags: ["promise/lost-records"] },
+    async () => {
+      const later = await Operator.of(lab, secured);
+      const rebuilt = await later.quorate(["state", "rebuild", "--yes"]);
+      expect(rebuilt.code, said(rebuilt)).toBe(0);
+      expect(rebuilt.stdout).toContain("Rebuilt the records of lab from etcd-host0, etcd-host1, etcd-host2");
+      const plan = await later.quorate(["plan"]);
+      expect(plan.code, said(plan)).toBe(0);
+      const log = await later.quorate(["log"]);
+      expect(log.stdout).toContain("quorate up");
+      // The hosts know the client that the colleague has issued a certificate to.
+      expect(await expectExit(later, 3, "certs", "rotate-ca", "--yes")).toMatch(/E_CA_WAITS[^]*backup/);
+      const issued = await later.quorate(["certs", "issue", "backup"]);
+      expect(issued.code, said(issued)).toBe(0);
+      const after = await later.quorate(["up", "--yes"]);
+      expect(after.code, said(after)).toBe(0);
+      for (const host of lab.hosts) expect(after.stdout).toMatch(healthLine(host.address));
+      newest = later;
+    },
+  );
 
   test("from before that rotation restore nothing, whether or not the members run, until they are replaced", async () => {
     const snapshot = join(lab.folder, "snapshot.db");

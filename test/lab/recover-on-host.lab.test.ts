@@ -1,4 +1,7 @@
-/** A recovery leaves the survivor's database on its host. The kernel counts the bytes, and etcdctl judges the keys. */
+/**
+ * A recovery leaves the survivor's database on its host. The kernel counts the bytes, and etcdctl judges the keys.
+ * @module-tag promise/recover
+ */
 import { createHash } from "node:crypto";
 import { once } from "node:events";
 import { join } from "node:path";

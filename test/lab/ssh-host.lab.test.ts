@@ -153,14 +153,14 @@ describe("an SSH host that cannot be used reports", () => {
     const path = `${lab.folder}:${process.env["PATH"]}`;
     return { environment: { ...process.env, PATH: path, QUORATE_SSH_CONFIG: config } };
   };
-  test("an unknown host key, with its fingerprint", async () => {
+  test("an unknown host key, with its fingerprint", { tags: ["promise/host-keys"] }, async () => {
     const error = await connectionError(open({}, withConfig(await empty())));
     const own = (await machine.must("ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub")).split(" ")[1];
     expect(error.code).toBe("E_SSH_HOST_KEY_UNKNOWN");
     expect(error.details.found).toContain(own);
   });
 
-  test("a changed host key, with both fingerprints", async () => {
+  test("a changed host key, with both fingerprints", { tags: ["promise/host-keys"] }, async () => {
     const config = await empty();
     await writeFile(`${config}.known`, `10.64.3.7 ${await lab.host("etcd-host1").publicKey()}\n`);
     const error = await connectionError(open({}, withConfig(config)));

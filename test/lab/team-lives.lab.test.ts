@@ -1,4 +1,7 @@
-/** One short life of `npm run test:edits -- --lives --team`. */
+/**
+ * One short life of `npm run test:edits -- --lives --team`.
+ * @module-tag promise/people
+ */
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test } from "vitest";

@@ -1,4 +1,7 @@
-/** Follows docs/tutorial.md: from the tutorial's environment.sh and CA to its own last loop. */
+/**
+ * Follows docs/tutorial.md: from the tutorial's environment.sh and CA to its own last loop.
+ * @module-tag promise/tutorial
+ */
 import { X509Certificate } from "node:crypto";
 import { appendFile, readFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";

@@ -1,3 +1,4 @@
+/** @module-tag promise/hosts */
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { createLab, type Lab } from "./lab.ts";
 import { healthLine, Operator, said } from "./operator.ts";

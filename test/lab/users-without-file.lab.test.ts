@@ -1,4 +1,7 @@
-/** A restore without a cluster file keeps the present users of a member in somebody else's unit. etcdctl judges. */
+/**
+ * A restore without a cluster file keeps the present users of a member in somebody else's unit. etcdctl judges.
+ * @module-tag promise/present-users
+ */
 import { expect, onTestFinished, test } from "vitest";
 import { createLab, tutorialHosts } from "./lab.ts";
 import { OnTheHost, programs } from "./on-the-host.ts";

@@ -30,18 +30,22 @@ async function beginEmpty(): Promise<void> {
   await site.must("up", "--yes");
 }
 
-test("backups of other data are marked and prune nothing, also when its revision is higher", async () => {
-  await put("good", 10);
-  await site.must("backup");
-  await beginEmpty();
-  await site.ends(3, "its revision is 1, and was 11", "backup");
-  await put("other", 30);
-  await site.ends(3, "it has other writes up to revision 11", "backup");
-  expect(await listed()).toEqual(["3: 30 break", "2: 0 break", "1: 10"]);
-  await site.ends(3, "E_BACKUP_BREAK", "backups");
-  expect((await site.quorate("status")).stdout).toContain("E_BACKUP_BREAK");
-  await site.ends(1, "E_BACKUP_BREAK", "archive", "--once");
-});
+test(
+  "backups of other data are marked and prune nothing, also when its revision is higher",
+  { tags: ["promise/break"] },
+  async () => {
+    await put("good", 10);
+    await site.must("backup");
+    await beginEmpty();
+    await site.ends(3, "its revision is 1, and was 11", "backup");
+    await put("other", 30);
+    await site.ends(3, "it has other writes up to revision 11", "backup");
+    expect(await listed()).toEqual(["3: 30 break", "2: 0 break", "1: 10"]);
+    await site.ends(3, "E_BACKUP_BREAK", "backups");
+    expect((await site.quorate("status")).stdout).toContain("E_BACKUP_BREAK");
+    await site.ends(1, "E_BACKUP_BREAK", "archive", "--once");
+  },
+);
 
 test("a restore takes the last good backup, and retention goes on after it, also for another operator", async () => {
   await site.ends(0, "Restore backup 0001-", "restore", "--yes");

@@ -63,7 +63,7 @@ describe.each(onVersion("3.4.23"))("the data of three members of etcd %s", (vers
     expect(ended.stdout).toMatch(/^Nothing to do: the member has the data that the others have/);
   });
 
-  test("is reported as different after one member's file was damaged", async () => {
+  test("is reported as different after one member's file was damaged", { tags: ["promise/corrupt"] }, async () => {
     bad = await cluster.nameOf("leader");
     await cluster.stopMember(bad);
     expect(cluster.damage(bad, "the-right-amount", "the-wrong-amount")).toBeGreaterThan(0);
@@ -83,21 +83,25 @@ describe.each(onVersion("3.4.23"))("the data of three members of etcd %s", (vers
     expect(forced.stderr).toContain("E_HASH_SPLIT");
   });
 
-  test("is copied from the others when the damaged member is rebuilt, and its old data is kept", async () => {
-    const before = await cluster.members();
-    const ended = await cluster.quorate("rebuild", bad, "--yes");
-    expect(ended.code, said(ended)).toBe(0);
-    expect(ended.stdout).toMatch(/All 3 members have the same data at revision \d+\./);
-    const after = await cluster.members();
-    const idOf = (all: typeof before): string | undefined => all.find(({ member }) => member === bad)?.memberId;
-    expect(idOf(after)).not.toBe(idOf(before));
-    expect(await cluster.etcdctl("get", "ledger", "--print-value-only")).toBe("the-right-amount\n");
-    const home = dirname(cluster.dataOf(bad));
-    expect(existsSync(cluster.dataOf(bad))).toBe(true);
-    expect(readdirSync(home).filter((name) => name.startsWith("data.aside-"))).toHaveLength(1);
-    expect((await cluster.quorate("plan")).code).toBe(0);
-    expect((await cluster.quorate("rebuild", bad, "--yes")).stdout).toMatch(/^Nothing to do/);
-  });
+  test(
+    "is copied from the others when the damaged member is rebuilt, and its old data is kept",
+    { tags: ["promise/corrupt"] },
+    async () => {
+      const before = await cluster.members();
+      const ended = await cluster.quorate("rebuild", bad, "--yes");
+      expect(ended.code, said(ended)).toBe(0);
+      expect(ended.stdout).toMatch(/All 3 members have the same data at revision \d+\./);
+      const after = await cluster.members();
+      const idOf = (all: typeof before): string | undefined => all.find(({ member }) => member === bad)?.memberId;
+      expect(idOf(after)).not.toBe(idOf(before));
+      expect(await cluster.etcdctl("get", "ledger", "--print-value-only")).toBe("the-right-amount\n");
+      const home = dirname(cluster.dataOf(bad));
+      expect(existsSync(cluster.dataOf(bad))).toBe(true);
+      expect(readdirSync(home).filter((name) => name.startsWith("data.aside-"))).toHaveLength(1);
+      expect((await cluster.quorate("plan")).code).toBe(0);
+      expect((await cluster.quorate("rebuild", bad, "--yes")).stdout).toMatch(/^Nothing to do/);
+    },
+  );
 
   test("is copied from the others also when etcd cannot start with its database", async () => {
     const broken = await cluster.nameOf("follower");

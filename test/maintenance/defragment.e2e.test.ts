@@ -63,7 +63,7 @@ describe.each(onVersion("3.6.16"))("a fragmented cluster of etcd %s", (version) 
     expect((await cluster.stages()).filter((title) => title.startsWith("defragment "))).toHaveLength(3);
   });
 
-  test("is not defragmented while a member is down", async () => {
+  test("is not defragmented while a member is down", { tags: ["promise/keeps-quorum"] }, async () => {
     const stopped = await cluster.nameOf("follower");
     await cluster.stopMember(stopped);
     const ended = await cluster.quorate("defrag", "--force", "--yes");

@@ -1,6 +1,7 @@
 /**
  * A rewrite is one transaction that deletes keys and writes them again. etcd destroys their values when it compacts at
  * exactly that revision, and crashes at the next read of them (etcd-io/etcd#22376).
+ * @module-tag promise/no-space
  */
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { said } from "../cli/quorate.ts";

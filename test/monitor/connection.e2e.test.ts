@@ -1,4 +1,7 @@
-/** The monitor of a real etcd of which only endpoints are known. */
+/**
+ * The monitor of a real etcd of which only endpoints are known.
+ * @module-tag promise/schedules
+ */
 import { X509Certificate } from "node:crypto";
 import { mkdtempSync, readdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";

@@ -1,4 +1,7 @@
-/** Another project can depend on the repository. */
+/**
+ * Another project can depend on the repository.
+ * @module-tag promise/package
+ */
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";

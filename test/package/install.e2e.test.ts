@@ -1,4 +1,7 @@
-/** The installed command works outside the checkout. */
+/**
+ * The installed command works outside the checkout.
+ * @module-tag promise/package
+ */
 import { needNewestNpm } from "./npms.ts";
 import { testReadmeInstall } from "./readme-install.ts";
 

@@ -47,18 +47,22 @@ function storeAsReleased(folder: string, files: Record<string, string>) {
   symlinkSync(generation, join(folder, "live"));
 }
 
-test("the CA's key stays in the one file that it shares with its certificate", async () => {
-  const { folder, ca, spec, secret } = caInOneFile();
-  const authority = openAuthority(spec);
-  await authority.client();
-  await authority.issue("kube-node1");
-  await authority.forgetCas();
-  await issueClient(spec, "app", { out: join(folder, "app") });
-  await exportCfsslNames(authority, ["kube-node1"], join(folder, "exported"));
-  expect((await keptClient(spec, authority, "scraper", {}))["ca.pem"]).toBe(read(ca.cert));
-  expect(read(join(folder, "app", "ca.pem"))).toBe(read(ca.cert));
-  expect(filesWith(folder, secret).sort()).toEqual(["both.pem", "ca-key.pem"]);
-});
+test(
+  "the CA's key stays in the one file that it shares with its certificate",
+  { tags: ["promise/supplied-keys"] },
+  async () => {
+    const { folder, ca, spec, secret } = caInOneFile();
+    const authority = openAuthority(spec);
+    await authority.client();
+    await authority.issue("kube-node1");
+    await authority.forgetCas();
+    await issueClient(spec, "app", { out: join(folder, "app") });
+    await exportCfsslNames(authority, ["kube-node1"], join(folder, "exported"));
+    expect((await keptClient(spec, authority, "scraper", {}))["ca.pem"]).toBe(read(ca.cert));
+    expect(read(join(folder, "app", "ca.pem"))).toBe(read(ca.cert));
+    expect(filesWith(folder, secret).sort()).toEqual(["both.pem", "ca-key.pem"]);
+  },
+);
 
 test("a key that a release has stored with certificates is not handed out, and is removed", async () => {
   const { folder, ca, both, spec, secret } = caInOneFile();

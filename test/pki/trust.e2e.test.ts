@@ -49,6 +49,7 @@ function gateway(url: string, client: ClientIdentity): Promise<number> {
 
 test.each(cases)(
   "etcd %s with %s: members, etcdctl and the gateway connect; unknown clients, and clients on the peer port, are refused",
+  { tags: ["promise/mutual-tls"] },
   async (version, algorithm) => {
     const folder = testFolder();
     const etcd = await trustedEtcd(version, await loopbackSpec(folder, { algorithm }), folder);

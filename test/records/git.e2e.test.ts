@@ -1,4 +1,7 @@
-/** The records of a running cluster in a directory that has the operator's files too, as git sees them. */
+/**
+ * The records of a running cluster in a directory that has the operator's files too, as git sees them.
+ * @module-tag promise/git
+ */
 import { execFileSync } from "node:child_process";
 import { appendFileSync, mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";

@@ -1,4 +1,7 @@
-/** A cluster file that is older than the applied one, on machines with records of their own. etcdctl judges. */
+/**
+ * A cluster file that is older than the applied one, on machines with records of their own. etcdctl judges.
+ * @module-tag promise/older-file
+ */
 import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout } from "node:timers/promises";

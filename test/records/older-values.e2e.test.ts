@@ -1,4 +1,7 @@
-/** What a machine hands out while its cluster file is older than the applied one. Each test goes on from the last. */
+/**
+ * What a machine hands out while its cluster file is older than the applied one. Each test goes on from the last.
+ * @module-tag promise/older-file
+ */
 import { existsSync, readFileSync, renameSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, it, onTestFinished, vi } from "vitest";

@@ -1,3 +1,4 @@
+/** @module-tag promise/recover */
 import { execFileSync } from "node:child_process";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { said } from "../cli/quorate.ts";

@@ -21,37 +21,41 @@ function traces() {
   return execFileSync("sh", ["-c", script, members], { encoding: "utf8" });
 }
 
-test("without a backup, a restore would not work, and that is recorded", async () => {
+test("without a backup, a restore would not work, and that is recorded", { tags: ["promise/rehearse"] }, async () => {
   const ended = await cluster.quorate("restore", "--rehearse");
   expect(ended.code, said(ended)).toBe(1);
   expect(await (await opened()).rehearsals()).toMatchObject([{ repair: "restore", wouldWork: false }]);
 });
 
-test("each repair would work while clients write; no member stops, and no file is left", async () => {
-  await cluster.etcdctl("put", "kept", "1");
-  await cluster.must("backup");
-  const before = traces();
-  const follower = await cluster.nameOf("follower");
-  expect(before).toMatch(/^\d+\n\d+\n\d+\n\//);
-  const state = { isWriting: true };
-  const writing = cluster.withClient(async ({ kv }) => {
-    while (state.isWriting) await kv.txn({ success: [op.put("busy", "x")] });
-  });
-  try {
-    for (const words of [["restore"], ["recover"], ["rebuild", follower]]) await cluster.must(...words, "--rehearse");
-  } finally {
-    state.isWriting = false;
-    await writing;
-  }
-  expect(traces()).toBe(before);
-  expect(await cluster.etcdctl("get", "", "--prefix", "--keys-only")).toMatch(/^busy\s+kept\s+$/);
-  const last = await (await opened()).rehearsals();
-  expect(last.map(({ repair, wouldWork }) => `${repair} ${wouldWork}`)).toEqual([
-    "rebuild true",
-    "recover true",
-    "restore true",
-  ]);
-});
+test(
+  "each repair would work while clients write; no member stops, and no file is left",
+  { tags: ["promise/rehearse"] },
+  async () => {
+    await cluster.etcdctl("put", "kept", "1");
+    await cluster.must("backup");
+    const before = traces();
+    const follower = await cluster.nameOf("follower");
+    expect(before).toMatch(/^\d+\n\d+\n\d+\n\//);
+    const state = { isWriting: true };
+    const writing = cluster.withClient(async ({ kv }) => {
+      while (state.isWriting) await kv.txn({ success: [op.put("busy", "x")] });
+    });
+    try {
+      for (const words of [["restore"], ["recover"], ["rebuild", follower]]) await cluster.must(...words, "--rehearse");
+    } finally {
+      state.isWriting = false;
+      await writing;
+    }
+    expect(traces()).toBe(before);
+    expect(await cluster.etcdctl("get", "", "--prefix", "--keys-only")).toMatch(/^busy\s+kept\s+$/);
+    const last = await (await opened()).rehearsals();
+    expect(last.map(({ repair, wouldWork }) => `${repair} ${wouldWork}`)).toEqual([
+      "rebuild true",
+      "recover true",
+      "restore true",
+    ]);
+  },
+);
 
 test("a restore that fails after the members have stopped starts them again, with every write", async () => {
   await cluster.etcdctl("put", "later", "2");

@@ -50,25 +50,33 @@ describe("a release from the official site or a mirror", () => {
     expect((await readdir(into)).sort()).toEqual(["etcd", "etcdctl", "etcdutl"]);
   });
 
-  test("is refused when its digest is wrong, and the error names both digests", async () => {
-    const { site, obtain } = await setUp();
-    const archive = releaseTarball(version, arch);
-    site.publish(version, name, archive, "1".repeat(64));
-    const error = await failure(() => obtain());
-    expect(error.code).toBe("E_RELEASE_DIGEST");
-    expect(error.details.expected).toContain("1".repeat(64));
-    expect(error.details.found).toContain(createHash("sha256").update(archive).digest("hex"));
-  });
+  test(
+    "is refused when its digest is wrong, and the error names both digests",
+    { tags: ["promise/digests"] },
+    async () => {
+      const { site, obtain } = await setUp();
+      const archive = releaseTarball(version, arch);
+      site.publish(version, name, archive, "1".repeat(64));
+      const error = await failure(() => obtain());
+      expect(error.code).toBe("E_RELEASE_DIGEST");
+      expect(error.details.expected).toContain("1".repeat(64));
+      expect(error.details.found).toContain(createHash("sha256").update(archive).digest("hex"));
+    },
+  );
 
-  test("is not downloaded when SHA256SUMS differs from the digest in quorate's catalogue", async () => {
-    const { site, obtain } = await setUp();
-    const pinned = "etcd-v3.6.14-linux-arm64.tar.gz";
-    site.publish("3.6.14", pinned, Buffer.from("another archive"));
-    const error = await failure(() => obtain("3.6.14", "arm64"));
-    expect(error.code).toBe("E_RELEASE_DIGEST");
-    expect(error.details.expected).toContain("quorate's catalogue");
-    expect(site.requests).toEqual(["GET v3.6.14/SHA256SUMS"]);
-  });
+  test(
+    "is not downloaded when SHA256SUMS differs from the digest in quorate's catalogue",
+    { tags: ["promise/digests"] },
+    async () => {
+      const { site, obtain } = await setUp();
+      const pinned = "etcd-v3.6.14-linux-arm64.tar.gz";
+      site.publish("3.6.14", pinned, Buffer.from("another archive"));
+      const error = await failure(() => obtain("3.6.14", "arm64"));
+      expect(error.code).toBe("E_RELEASE_DIGEST");
+      expect(error.details.expected).toContain("quorate's catalogue");
+      expect(site.requests).toEqual(["GET v3.6.14/SHA256SUMS"]);
+    },
+  );
 
   test("is refused when it is truncated, even if its digest matches", async () => {
     const { site, obtain } = await setUp();

@@ -1,4 +1,7 @@
-/** The exported and listed clients, and the requests for a CA, of the last release. */
+/**
+ * The exported and listed clients, and the requests for a CA, of the last release.
+ * @module-tag promise/stored-data
+ */
 import { beforeAll } from "vitest";
 import { ofLastRelease } from "./each-release.ts";
 import { buildLastRelease } from "./releases.ts";

@@ -1,4 +1,7 @@
-/** The running cluster of the last release. */
+/**
+ * The running cluster of the last release.
+ * @module-tag promise/stored-data
+ */
 import { beforeAll } from "vitest";
 import { ofLastRelease } from "./each-release.ts";
 import { buildLastRelease } from "./releases.ts";

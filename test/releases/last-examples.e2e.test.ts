@@ -1,4 +1,7 @@
-/** The examples of the last release's manual, on today's build. */
+/**
+ * The examples of the last release's manual, on today's build.
+ * @module-tag promise/programs
+ */
 import { beforeAll, expect, it } from "vitest";
 import { examplesIn, examplesOf } from "../library/examples.ts";
 import { buildLastRelease, checkout, importBuilt, releases } from "./releases.ts";

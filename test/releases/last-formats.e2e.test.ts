@@ -1,4 +1,7 @@
-/** Connection files, bundles and the rarer parts of backups of the last release. */
+/**
+ * Connection files, bundles and the rarer parts of backups of the last release.
+ * @module-tag promise/stored-data
+ */
 import { beforeAll } from "vitest";
 import { ofLastRelease } from "./each-release.ts";
 import { buildLastRelease } from "./releases.ts";

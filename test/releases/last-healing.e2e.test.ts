@@ -1,4 +1,7 @@
-/** The records of healing of the last release. */
+/**
+ * The records of healing of the last release.
+ * @module-tag promise/stored-data
+ */
 import { beforeAll } from "vitest";
 import { ofLastRelease } from "./each-release.ts";
 import { buildLastRelease } from "./releases.ts";

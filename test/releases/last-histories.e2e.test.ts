@@ -1,4 +1,7 @@
-/** The rehearsals, drills and saved histories of the last release. */
+/**
+ * The rehearsals, drills and saved histories of the last release.
+ * @module-tag promise/stored-data
+ */
 import { beforeAll } from "vitest";
 import { ofLastRelease } from "./each-release.ts";
 import { buildLastRelease } from "./releases.ts";

@@ -1,4 +1,7 @@
-/** Commands, output and units of the last release. */
+/**
+ * Commands, output and units of the last release.
+ * @module-tag promise/programs
+ */
 import { beforeAll } from "vitest";
 import { ofLastRelease } from "./each-release.ts";
 import { buildLastRelease } from "./releases.ts";

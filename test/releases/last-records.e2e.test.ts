@@ -1,4 +1,7 @@
-/** The records of drills, of a CA's rotation and of unexpected members of the last release. */
+/**
+ * The records of drills, of a CA's rotation and of unexpected members of the last release.
+ * @module-tag promise/stored-data
+ */
 import { beforeAll } from "vitest";
 import { ofLastRelease } from "./each-release.ts";
 import { buildLastRelease } from "./releases.ts";

@@ -1,4 +1,7 @@
-/** Backups, archives and unfinished work of the last release. */
+/**
+ * Backups, archives and unfinished work of the last release.
+ * @module-tag promise/stored-data
+ */
 import { beforeAll } from "vitest";
 import { ofLastRelease } from "./each-release.ts";
 import { buildLastRelease } from "./releases.ts";

@@ -2,7 +2,8 @@
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { project } from "../lab/folders.ts";
-import { gateFiles, slowUnitFiles } from "./lists.ts";
+import { longUnitFiles, slowUnitFiles } from "./lists.ts";
+import { promisesIn } from "./promises.ts";
 
 export type Tier = "unit" | "slow" | "smoke" | "e2e" | "lab";
 
@@ -19,6 +20,11 @@ export function tierOf(file: string): Tier {
   return slowUnitFiles.includes(file) ? "slow" : "unit";
 }
 
+/** Of such a tier, the gate has only the tests of promises. */
+export const isReal = (tier: Tier): boolean => tier === "e2e" || tier === "lab";
+
+const isQuick = (file: string): boolean => ["unit", "smoke"].includes(tierOf(file)) && !longUnitFiles.includes(file);
+
 export function everyFile(): string[] {
   return readdirSync(join(project, "test"), { recursive: true, encoding: "utf8" })
     .filter((path) => path.endsWith(".test.ts"))
@@ -29,9 +35,9 @@ export function everyFile(): string[] {
 export function filesOf(set: Exclude<SetName, "changed" | "explore">): string[] {
   switch (set) {
     case "quick":
-      return everyFile().filter((file) => ["unit", "smoke"].includes(tierOf(file)) && !gateFiles.includes(file));
+      return everyFile().filter(isQuick);
     case "gate":
-      return gateFiles.toSorted();
+      return everyFile().filter((file) => (isReal(tierOf(file)) ? promisesIn(file).length > 0 : !isQuick(file)));
     case "all":
       return everyFile();
   }

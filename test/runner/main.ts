@@ -89,7 +89,7 @@ async function explore({ files }: Chosen, options: Options, tree: string | undef
 async function runSet(chosen: Chosen, options: Options, tree: string | undefined): Promise<Summary> {
   if (options.set === "explore") return explore(chosen, options, tree);
   const { files, scripts } = chosen;
-  const run = { tree, secondsLeft: secondsLeftOf(options.minutes ?? Infinity) };
+  const run = { tree, secondsLeft: secondsLeftOf(options.minutes ?? Infinity), onlyPromises: options.set === "gate" };
   const durations = readDurations();
   if (options.minutes !== undefined) return runOverdue(jobsOf(files, scripts, durations), run);
   if (options.set !== "quick" || scripts.length === 0) return runJobs(jobsOf(files, scripts, durations), run);

@@ -10,6 +10,8 @@ export type Line =
       readonly state: string;
       readonly why: string;
     }
+  /** A test that has no tag, in a run of tagged tests. */
+  | { readonly kind: "left out"; readonly file: string }
   | { readonly kind: "file ended"; readonly file: string; readonly seconds: number }
   | { readonly kind: "run ended" }
   /** Of processes that no parent waits for. */

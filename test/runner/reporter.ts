@@ -1,7 +1,7 @@
 /** The vitest reporter through which the runner learns the results. */
 import { relative } from "node:path";
 import type { SerializedError } from "vitest";
-import type { Reporter, TestModule } from "vitest/node";
+import type { Reporter, TestModule, Vitest } from "vitest/node";
 import { report } from "./report.ts";
 
 /** The first lines of each message, joined. For a failed property, they contain its counterexample. */
@@ -15,6 +15,12 @@ function reportErrors(file: string, test: string, errors: readonly SerializedErr
 }
 
 export default class RunnerReporter implements Reporter {
+  #onlyTagged = false;
+
+  onInit({ config }: Vitest): void {
+    this.#onlyTagged = config.tagsFilter !== undefined;
+  }
+
   onTestCaseResult(): void {
     report({ kind: "progress" });
   }
@@ -23,7 +29,8 @@ export default class RunnerReporter implements Reporter {
     const file = relative(process.cwd(), module.moduleId);
     for (const test of module.children.allTests()) {
       const { state, errors } = test.result();
-      report({ kind: "test", file, test: test.fullName, state, why: reasonOf(errors) });
+      if (this.#onlyTagged && test.tags.length === 0) report({ kind: "left out", file });
+      else report({ kind: "test", file, test: test.fullName, state, why: reasonOf(errors) });
     }
     // Errors in hooks, and in files that cannot be loaded, are not in the result of a test.
     for (const suite of module.children.allSuites()) reportErrors(file, suite.fullName, suite.errors());

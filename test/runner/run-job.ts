@@ -4,20 +4,21 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { project } from "../lab/folders.ts";
 import type { Duration } from "./durations.ts";
-import type { Tier } from "./files.ts";
+import { isReal, type Tier } from "./files.ts";
 import type { Job, TestJob } from "./jobs.ts";
 import type { Entry } from "./ledger.ts";
 import { downloadingFiles } from "./lists.ts";
 import { runMeasured, type Measured } from "./measured.ts";
 import { isRoot, type Isolate } from "./namespaces.ts";
 import { showProgress } from "./progress.ts";
+import { everyPromise } from "./promises.ts";
 import { readReport, type Line } from "./report.ts";
 import { countFile, failuresOfJob, sumOf, type Count } from "./results.ts";
 
 export type Result = Pick<Entry, "name" | "result" | "wallSeconds" | "cpuSeconds">;
 
 export interface Outcome extends Count, Duration {
-  /** Of each of its files, or of the check. */
+  /** Of each of its files that has run whole, or of the check. */
   readonly results: readonly Result[];
   readonly log: string;
 }
@@ -26,6 +27,8 @@ export interface Setting {
   readonly isolate: Isolate | undefined;
   /** The seed, in a run of `test:explore`. */
   readonly explored: number | undefined;
+  /** Of the tests on real etcd, only those of promises run. */
+  readonly onlyPromises: boolean | undefined;
 }
 
 const logs = join(project, ".cache", "tests");
@@ -40,11 +43,12 @@ export const needsNamespace = (job: Job): boolean =>
 const takesNamespace = (job: Job): boolean =>
   needsNamespace(job) || (job.kind === "tests" && projects[job.tier] === "unit" && isRoot());
 
-function argvOf(job: Job): string[] {
+function argvOf(job: Job, { onlyPromises }: Setting): string[] {
   if (job.kind === "check") return ["npm", "run", job.script];
   const reporters = ["--reporter=default", `--reporter=${join(project, "test", "runner", "reporter.ts")}`];
   const files = job.files.map((file) => join(project, file));
-  return [process.execPath, vitest, "run", "--project", projects[job.tier], ...reporters, ...files];
+  const filter = onlyPromises === true && isReal(job.tier) ? [`--tagsFilter=${everyPromise}`] : [];
+  return [process.execPath, vitest, "run", "--project", projects[job.tier], ...filter, ...reporters, ...files];
 }
 
 export async function runJob(job: Job, setting: Setting): Promise<Outcome> {
@@ -66,7 +70,7 @@ export async function runJob(job: Job, setting: Setting): Promise<Outcome> {
     NODE_EXTRA_CA_CERTS: downloadingFiles.includes(job.name) ? process.env["NODE_EXTRA_CA_CERTS"] : undefined,
   };
   const endProgress = job.kind === "tests" && job.tier === "unit" ? showProgress(job, report) : undefined;
-  const measured = await runMeasured({ argv: argvOf(job), env, isolate, log, report }).finally(endProgress);
+  const measured = await runMeasured({ argv: argvOf(job, setting), env, isolate, log, report }).finally(endProgress);
   const outcome = job.kind === "check" ? ofCheck(job.name, measured) : ofTests(job, measured, readReport(report));
   if (outcome.failures.length === 0) rmSync(scratch, { recursive: true, force: true, maxRetries: 3 });
   return { ...outcome, log };
@@ -91,6 +95,7 @@ function ofTests(job: TestJob, measured: Measured, lines: readonly Line[]): Omit
     const count = countFile(file, own);
     const share = { wallSeconds: secondsOf(own, "file ended"), cpuSeconds: 0 };
     counts.push(count);
+    if (own.some(({ kind }) => kind === "left out")) continue;
     results.push({ name: file, result: resultOf(sumOf([ofJob, count])), ...(job.tier === "unit" ? share : whole) });
   }
   return { ...sumOf(counts), ...whole, results };

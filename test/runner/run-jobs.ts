@@ -19,9 +19,14 @@ export interface Run {
   readonly secondsLeft: () => number;
   /** The seed, in a run of `test:explore`. */
   readonly explored?: number;
+  /** As in `Setting`. */
+  readonly onlyPromises?: boolean;
 }
 
-export async function runJobs(jobs: readonly Job[], { tree, secondsLeft, explored }: Run): Promise<Summary> {
+export async function runJobs(
+  jobs: readonly Job[],
+  { tree, secondsLeft, explored, onlyPromises }: Run,
+): Promise<Summary> {
   const commit = headOf(project);
   const lacks = await provideFor(jobs.flatMap((job) => (job.kind === "tests" ? job.files : [])));
   const isolate = findIsolation();
@@ -33,7 +38,7 @@ export async function runJobs(jobs: readonly Job[], { tree, secondsLeft, explore
 
   const counts: Count[] = [];
   const run = async (job: Job): Promise<void> => {
-    const outcome = await runJob(job, { isolate, explored });
+    const outcome = await runJob(job, { isolate, explored, onlyPromises });
     counts.push(outcome);
     const tested = {
       at: new Date().toISOString(),

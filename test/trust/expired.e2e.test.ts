@@ -63,18 +63,22 @@ async function siteOfAge(days: number) {
 
 const expiredCa = () => siteOfAge(101);
 
-test("`certs rotate-ca` gets a cluster with an expired CA back, and the other verbs advise it", async () => {
-  const { run, etcdctl } = await expiredCa();
-  for (const verb of [["recover"], ["restore", "latest"]])
-    expect(await run(1, ...verb, "--yes"), verb.join(" ")).toMatch(/E_CERT_EXPIRED.*quorate certs rotate-ca/);
-  for (const verb of [["certs", "issue", "app"], ["backup"]])
-    expect(await run(1, ...verb), verb.join(" ")).toMatch(/E_CERT_EXPIRED.*quorate certs rotate-ca/);
-  for (const verb of ["status", "health"])
-    expect(await run(1, verb)).toMatch(/cause the CA expired on .* next run `quorate certs rotate-ca`/);
-  expect(await run(0, "certs", "rotate-ca", "--yes")).toContain("give every client the new ca.pem");
-  expect(await etcdctl("get", "kept", "--print-value-only")).toBe("yes");
-  expect(await run(0, "up", "--yes")).toContain("Nothing to do");
-});
+test(
+  "`certs rotate-ca` gets a cluster with an expired CA back, and the other verbs advise it",
+  { tags: ["promise/expired"] },
+  async () => {
+    const { run, etcdctl } = await expiredCa();
+    for (const verb of [["recover"], ["restore", "latest"]])
+      expect(await run(1, ...verb, "--yes"), verb.join(" ")).toMatch(/E_CERT_EXPIRED.*quorate certs rotate-ca/);
+    for (const verb of [["certs", "issue", "app"], ["backup"]])
+      expect(await run(1, ...verb), verb.join(" ")).toMatch(/E_CERT_EXPIRED.*quorate certs rotate-ca/);
+    for (const verb of ["status", "health"])
+      expect(await run(1, verb)).toMatch(/cause the CA expired on .* next run `quorate certs rotate-ca`/);
+    expect(await run(0, "certs", "rotate-ca", "--yes")).toContain("give every client the new ca.pem");
+    expect(await etcdctl("get", "kept", "--print-value-only")).toBe("yes");
+    expect(await run(0, "up", "--yes")).toContain("Nothing to do");
+  },
+);
 
 test.each([
   ["recover", 2],

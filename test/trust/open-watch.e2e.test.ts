@@ -1,4 +1,7 @@
-/** A client has an open watch while its certificate is revoked. */
+/**
+ * A client has an open watch while its certificate is revoked.
+ * @module-tag promise/revocation
+ */
 import { execFile, spawn, type ChildProcess } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";

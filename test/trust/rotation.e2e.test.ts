@@ -1,4 +1,7 @@
-/** A change of the CA while clients continuously open TLS connections and write. */
+/**
+ * A change of the CA while clients continuously open TLS connections and write.
+ * @module-tag promise/new-ca
+ */
 import { readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { afterEach, describe, expect, it } from "vitest";

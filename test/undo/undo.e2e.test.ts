@@ -51,21 +51,25 @@ async function compactAll(): Promise<void> {
   rmSync(join(cluster.spec.stateDir, "snapshots"), { recursive: true, force: true });
 }
 
-it("brings a prefix back with no backup, from a private copy of the history, and only once", async () => {
-  await cluster.kv.put("/app/a", "0");
-  await cluster.kv.put("/app/a", "1");
-  await deletePrefix("/app/");
-  await cluster.kv.put("/app/new", "stays");
-  const ended = await intoLive("/app/");
-  expect(await keysBelow("/app/"), said(ended)).toEqual({ "/app/a": "1", "/app/new": "stays" });
-  expect(ended.deletions).toMatchObject([{ sources: [{ kind: "history", keys: 1 }] }]);
-  expect(statSync(ended.of("history-saved")?.path ?? "").mode & 0o777).toBe(0o600);
-  await cluster.kv.put("/app/a", "2");
-  expect((await intoLive("/app/")).code).toBe(0);
-  expect(await keysBelow("/app/a")).toEqual({ "/app/a": "2" });
-  expect((await intoLive("/none/")).stdout).toContain("E_BACKUP_ABSENT");
-  expect((await undelete("/none/")).stdout).toContain("E_NO_DELETION");
-});
+it(
+  "brings a prefix back with no backup, from a private copy of the history, and only once",
+  { tags: ["promise/undelete"] },
+  async () => {
+    await cluster.kv.put("/app/a", "0");
+    await cluster.kv.put("/app/a", "1");
+    await deletePrefix("/app/");
+    await cluster.kv.put("/app/new", "stays");
+    const ended = await intoLive("/app/");
+    expect(await keysBelow("/app/"), said(ended)).toEqual({ "/app/a": "1", "/app/new": "stays" });
+    expect(ended.deletions).toMatchObject([{ sources: [{ kind: "history", keys: 1 }] }]);
+    expect(statSync(ended.of("history-saved")?.path ?? "").mode & 0o777).toBe(0o600);
+    await cluster.kv.put("/app/a", "2");
+    expect((await intoLive("/app/")).code).toBe(0);
+    expect(await keysBelow("/app/a")).toEqual({ "/app/a": "2" });
+    expect((await intoLive("/none/")).stdout).toContain("E_BACKUP_ABSENT");
+    expect((await undelete("/none/")).stdout).toContain("E_NO_DELETION");
+  },
+);
 
 it("keeps the history that it has advised for an overwritten value through the next search", async () => {
   await cluster.kv.put("/over/a", "wanted");
@@ -90,17 +94,24 @@ it("lists several deletions, and undoes the chosen one after a compaction, from 
   expect(await keysBelow("/two/"), said(ended)).toEqual({ "/two/b": "b", "/two/c": "c" });
 });
 
-it("takes the values from the WAL after a compaction, and none from a refused transaction", async () => {
-  await cluster.kv.put("/wal/a", "1");
-  await cluster.kv.put("/wal/b", "2");
-  await cluster.kv.txn({ compare: [compare.modRevision("/wal/a", "=", 9_999n)], success: [op.put("/wal/a", "never")] });
-  await deletePrefix("/wal/");
-  await compactAll();
-  const library = await open(cluster.spec.file, { env: cluster.operator.env });
-  const { deletions } = await library.restoreKeys({ prefix: "/wal/", beforeDeletion: true, confirm: () => true });
-  expect(await keysBelow("/wal/")).toEqual({ "/wal/a": "1", "/wal/b": "2" });
-  expect(deletions).toMatchObject([{ sources: [{ kind: "wal", keys: 2 }], unconfirmed: [], mayLackKeys: false }]);
-});
+it(
+  "takes the values from the WAL after a compaction, and none from a refused transaction",
+  { tags: ["promise/undelete"] },
+  async () => {
+    await cluster.kv.put("/wal/a", "1");
+    await cluster.kv.put("/wal/b", "2");
+    await cluster.kv.txn({
+      compare: [compare.modRevision("/wal/a", "=", 9_999n)],
+      success: [op.put("/wal/a", "never")],
+    });
+    await deletePrefix("/wal/");
+    await compactAll();
+    const library = await open(cluster.spec.file, { env: cluster.operator.env });
+    const { deletions } = await library.restoreKeys({ prefix: "/wal/", beforeDeletion: true, confirm: () => true });
+    expect(await keysBelow("/wal/")).toEqual({ "/wal/a": "1", "/wal/b": "2" });
+    expect(deletions).toMatchObject([{ sources: [{ kind: "wal", keys: 2 }], unconfirmed: [], mayLackKeys: false }]);
+  },
+);
 
 it("keeps a backup's values without the flag and names it, and reaches a revision after the backup", async () => {
   await cluster.kv.put("/rev/a", "old");

@@ -1,4 +1,7 @@
-/** Scripted attacks on the server, over real connections. */
+/**
+ * Scripted attacks on the server, over real connections.
+ * @module-tag promise/page
+ */
 import { mkdirSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";

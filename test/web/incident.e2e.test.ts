@@ -61,14 +61,22 @@ const degraded: ClusterState = {
   runs: [{ ...repair, outcome: "running" }],
 };
 
-it("folds an incident's alerts and run into one card, and leaves out advice during the repair", async () => {
-  const { page } = await overviewOf(degraded);
-  await expectText(page, /being repaired[^]*the data of a is gone[^]*a is rebuilt in place Show the run/, ".incident");
-  await expectText(page, /database-full a.*member-down a.*schedule-failed backup/s, ".incident");
-  expect(await page.locator("main > .notice").allInnerTexts()).toEqual([expect.stringContaining("certificate-due")]);
-  expect(await page.locator(".incident").innerText()).not.toMatch(/rebuild it|quorate doctor|Fix/);
-  await expectUsable(page, "repairing-phone");
-});
+it(
+  "folds an incident's alerts and run into one card, and leaves out advice during the repair",
+  { tags: ["promise/incidents"] },
+  async () => {
+    const { page } = await overviewOf(degraded);
+    await expectText(
+      page,
+      /being repaired[^]*the data of a is gone[^]*a is rebuilt in place Show the run/,
+      ".incident",
+    );
+    await expectText(page, /database-full a.*member-down a.*schedule-failed backup/s, ".incident");
+    expect(await page.locator("main > .notice").allInnerTexts()).toEqual([expect.stringContaining("certificate-due")]);
+    expect(await page.locator(".incident").innerText()).not.toMatch(/rebuild it|quorate doctor|Fix/);
+    await expectUsable(page, "repairing-phone");
+  },
+);
 
 it.each([
   ["en-US", "Next", "Pause healing"],

@@ -18,7 +18,7 @@ export function runTrials(trials: readonly Trial[]): void {
     return oneOf(lines[index % lines.length]!, lines).map((line) => ({ trial, version: versions[line] }));
   });
   for (const { trial, version } of cells) {
-    test(`${trial.name}, on ${version}`, async () => {
+    test(`${trial.name}, on ${version}`, { tags: trial.tags ?? [] }, async () => {
       const outcome = await outcomeOf(trial, version);
       saveOutcome(outcome);
       expect(outcome.error).toBeUndefined();

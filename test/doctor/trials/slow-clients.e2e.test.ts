@@ -28,6 +28,7 @@ async function compactionMs(member: StagedMember, rounds: number): Promise<numbe
 runTrials([
   {
     name: "a client lists 100,000 keys again and again",
+    tags: ["promise/slow"],
     causes: ["large-reads"],
     lines: ["3.4", "3.5", "3.6"],
     async stage(setting) {

@@ -22,6 +22,7 @@ const sceneOf = (etcd: RealEtcd): Scene => ({
 runTrials([
   {
     name: "a full database that was never compacted",
+    tags: ["promise/no-space"],
     causes: ["no-compaction"],
     lines: ["3.4", "3.5", "3.6"],
     async stage(setting) {

@@ -6,6 +6,8 @@ export type Line = "3.4" | "3.5" | "3.6";
 
 export interface Trial {
   readonly name: string;
+  /** Of its tests. */
+  readonly tags?: string[];
   /** IDs of the true causes; none for a healthy cluster. Each must be named, and one of them first. */
   readonly causes: readonly string[];
   /** IDs of the faults that are over, and of what is no fault but must be explained. */
