@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { openClient, type EtcdClient, type TlsMaterial } from "../etcd-client/client.ts";
 import { startWorkload, type Workload } from "../workload/clients/workload.ts";
 import { LocalOperator, said, type Ended } from "../cli/quorate.ts";
+import { acceptingWeakRoles } from "../support/weak-roles.ts";
 import { freePorts } from "../support/free-ports.ts";
 import { until } from "../support/until.ts";
 import { clientOptions } from "../workload/child.ts";
@@ -61,7 +62,7 @@ export class ChangingSite extends LocalOperator {
     const all = Object.entries({ ...slowElections, ...settings }).map(([name, value]) => `    ${name}: ${value}\n`);
     const etcd = `etcd:\n  version: ${version}\n  accept: [${accept.join(", ")}]\n  settings:\n${all.join("")}`;
     const odd = members.length % 2 === 1 ? "" : "allow-even: true\n";
-    const text = `name: trial\nhosts: local\n${odd}${etcd}members:\n${lines.join("")}release: { sources: [cache] }\n${more}`;
+    const text = `name: trial\nhosts: local\n${odd}${etcd}members:\n${lines.join("")}release: { sources: [cache] }\n${acceptingWeakRoles(more)}`;
     writeFileSync(join(this.folder, "cluster.yaml"), text);
   }
 
