@@ -55,6 +55,16 @@ it("marks the settings that are not applied", async () => {
   await expectUsable(page, "not-applied");
 });
 
+it("does not call the values of an older file pending", async () => {
+  const problems = [{ code: "E_LATER_CHANGE", severity: "refuse" as const, message: "older", next: "update it" }];
+  const plan = { summary: "", refused: true, quorum: "", stages: [], problems };
+  const page = await viewOf("clusters/prod/settings", {
+    settings: [{ name: "etcd.version", value: "3.4.1" }],
+    drift: { drifted: true, steps: 0, overdue: false, plan },
+  });
+  await expectText(page, /older than the applied one[^]*etcd.version\s+3.4.1\s+Obs/);
+});
+
 it("gives a step for a certificate that expires soon, and its use in Japanese", async () => {
   const notAfter = Date.now() + 86_400_000;
   const certificates = [

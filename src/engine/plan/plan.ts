@@ -20,7 +20,7 @@ export interface Plan {
   readonly after: Facts;
   readonly problems: readonly Problem[];
   /** Absent when no member gets other settings, and in the journals of earlier releases. */
-  readonly settings?: SettingChanges;
+  readonly settings?: SettingChanges | undefined;
 }
 
 export interface SettingChanges {

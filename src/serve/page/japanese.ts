@@ -327,6 +327,8 @@ export const japanese = {
   "{0} due": "{0} 件",
   "The cluster file does not name this member.": "このメンバーはクラスターファイルにありません。",
   "A certificate must be renewed.": "更新が必要な証明書があります。",
+  "These are the values of the file, which is older than the applied one:":
+    "ファイルの値です。このファイルは適用済みのものより古いものです:",
   "These are the values of the file. Not all of it is applied:": "ファイルの値です。未適用の変更があります:",
   "The last backup is too old.": "直近のバックアップが古すぎます。",
   "The trail was altered or cut at line {0}.": "監査ログの {0} 行目に改変または欠落があります。",

@@ -89,4 +89,4 @@ function ofUsers(
 export const withFileChecked = ({ spec }: Survey, plan: Plan, { takenBack }: Pick<FileCheck, "takenBack">): Plan =>
   takenBack.length === 0
     ? plan
-    : { ...plan, stages: [], after: plan.before, problems: [olderFileRefusal(spec, takenBack)] };
+    : { ...plan, stages: [], settings: undefined, after: plan.before, problems: [olderFileRefusal(spec, takenBack)] };

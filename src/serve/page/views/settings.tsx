@@ -44,6 +44,12 @@ export const Settings = ({ cluster, cluster: { schedules, settings, observed, du
           <a href={linkTo(cluster.id, "plan")}>{t("Plan")}</a>
         </p>
       )}
+      {isOlderFile(cluster) && (
+        <p class="notice warn">
+          {t("These are the values of the file, which is older than the applied one:")}{" "}
+          <a href={linkTo(cluster.id, "plan")}>{t("Plan")}</a>
+        </p>
+      )}
       <Table
         rows={settings}
         columns={{
@@ -70,7 +76,12 @@ export const Settings = ({ cluster, cluster: { schedules, settings, observed, du
   </>
 );
 
-function isPending({ name, value }: ClusterState["settings"][number], { drift, members }: ClusterState): boolean {
+const isOlderFile = ({ drift }: ClusterState): boolean =>
+  drift?.plan.problems.some(({ code }) => code === "E_LATER_CHANGE") === true;
+
+function isPending({ name, value }: ClusterState["settings"][number], cluster: ClusterState): boolean {
+  const { drift, members } = cluster;
+  if (isOlderFile(cluster)) return false;
   if (name === "etcd.version") return members.some(({ version = value }) => version !== value);
   return drift?.plan.settings?.changed.some((changed) => name === `etcd.settings.${changed.name}`) === true;
 }
