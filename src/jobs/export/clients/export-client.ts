@@ -153,7 +153,7 @@ function warningsOf(spec: Spec, { usesGateway }: ClientKind, isAuthOn: boolean):
   else if (!isAuthOn) warnings.push("unless etcd's authentication is enabled, this client can read and write all keys");
   if (usesGateway && isAuthOn)
     warnings.push(
-      "use Patroni 4.1.1 or newer: 4.1.0 asks for the members without its login, which etcd refuses from 3.4.42, 3.5.28 and 3.6.9 on",
+      "use Patroni 4.1.1 or newer: on recent versions of etcd, 4.1.0 may fail to log in again when a member restarts, and then demotes its primary",
     );
   if (usesGateway && etcd.settings["enable-grpc-gateway"] === "false")
     warnings.push(
