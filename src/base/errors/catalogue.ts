@@ -160,7 +160,7 @@ export const catalogue = define({
   E_NO_TERMINAL: { title: "a prompt is needed but there is no terminal", next: "give the answer with a flag; see `--help`" },
   E_FILE_EXISTS: { title: "the file already exists", next: "name another file with --file, or move the old one away" },
   E_NO_WAY_BACK: { title: "this run cannot be undone", ...step(byHand`see ${quorate("log")}`) },
-  E_LATER_CHANGE: { title: "the plan would take back applied changes", ...step(byHand`update the cluster file; ${quorate("state", "file")} prints the applied one`) },
+  E_LATER_CHANGE: { title: "the plan would take back applied changes", ...step(byHand`update the cluster file; ${quorate("state", "file")} prints the applied one, which you can save under another name`) },
   E_REPLACED: { title: "a spare has replaced a member, and the cluster file does not say so", next: "remove the replaced member from the file, and move the spare from `heal.spares` to `members`" },
   E_STATE_ABSENT: { title: "there are no records of the cluster on this machine", ...step(byHand`run this where the cluster was made, or import a state file with ${withBlank(quorate("state", "import", "FILE"))}`) },
   E_STATE_EXISTS: { title: "there are records of the cluster on this machine already", next: "check whether the cluster's existing records in .quorate are still needed before you replace them; nothing was changed" },

@@ -62,7 +62,10 @@ const file: Subcommand = {
   summary: "print the cluster file that was applied last",
   declare(command) {
     declareSecrets(command);
-    examples(command, [["quorate state file | diff - cluster.yaml", "what differs in this machine's file"]]);
+    examples(command, [
+      ["quorate state file | diff - cluster.yaml", "what differs in this machine's file"],
+      ["quorate state file > applied.yaml", "not to cluster.yaml, which it reads"],
+    ]);
     notes(command, "Exit codes: 0 printed, 1 failure, 3 printed from a copy that no operator has signed.");
   },
   run: loading(() => import("../state/file.ts")),

@@ -38,7 +38,7 @@ export const olderText = (fields: readonly TakenBack[]): string =>
 export const appliedInUseText = (spec: Spec, fields: readonly TakenBack[]): string =>
   `${olderText(fields)}. This run uses the applied file, which ${quorateText(spec, "state", "file")} prints`;
 
-const getFile = byHand`update the cluster file; ${quorate("state", "file")} prints the applied one`;
+const getFile = byHand`update the cluster file; ${quorate("state", "file")} prints the applied one, which you can save under another name`;
 
 export const olderFileRefusal = (spec: Spec, fields: readonly TakenBack[]): Problem => ({
   code: "E_LATER_CHANGE",
