@@ -21,7 +21,7 @@ disaster(
 );
 
 disaster(
-  "Power is lost in the middle of a restore with `--fence`, twice",
+  "Power is lost in the middle of a restore with `--fence`, three times",
   "`up` is refused; no client gets in, not even on a member's host; `restore` continues; the old data is kept",
   async (scene) => {
     const { lab, operator, clients } = scene;
@@ -32,9 +32,12 @@ disaster(
       await Promise.all(lab.hosts.map((host) => host.boot()));
       await scene.fails("E_UNFINISHED", "up", "--yes");
     };
-    // The old members have stopped; in the next run, the data has been exchanged.
+    // The runs end when the old members have stopped, the data has been exchanged, and the new members have started.
     expect((await operator.killedAt(24, "restore", "--yes", "--fence")).code).toBe(255);
     const acknowledged = clients.written.length;
+    await blackout();
+    expect(await pids(scene)).toEqual(["0", "0", "0"]);
+    expect((await operator.killedAt(6, "restore", "--yes")).code).toBe(255);
     await blackout();
     expect(await pids(scene)).toEqual(["0", "0", "0"]);
     expect((await operator.killedAt(6, "restore", "--yes")).code).toBe(255);
