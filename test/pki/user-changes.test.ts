@@ -2,7 +2,7 @@
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import type { AuthData } from "../../src/adapters/etcd/database/auth-data.ts";
+import type { AuthData } from "../../src/adapters/etcd/database/auth-values.ts";
 import { openPasswords } from "../../src/adapters/pki/user-passwords.ts";
 import { entriesWithoutHashes } from "../../src/adapters/records/exported-entries.ts";
 import { usersValue, valuesWithoutHashes } from "../../src/adapters/records/shared/users-value.ts";

@@ -1,9 +1,10 @@
 /** The latest known users of a restore or a recovery, with the later changes in the records and the cluster file. */
-import type { AuthData } from "../../adapters/etcd/database/auth-data.ts";
+import type { AuthData } from "../../adapters/etcd/database/auth-values.ts";
 import type { UserChanges } from "../../adapters/pki/user-changes.ts";
 import type { AuthSpec } from "../../cluster-file/auth-spec.ts";
 import { withFileUsers } from "./file-users.ts";
 import { changesAfter, isGone, lackingHashes, withChanges, type UsersAge } from "./later-users.ts";
+import type { Amended } from "./order.ts";
 
 interface LatestUsers {
   readonly data: AuthData;
@@ -23,12 +24,6 @@ export interface Amending {
   readonly file: AuthSpec | undefined;
   /** @returns by user; none where the present password cannot be read */
   hashesOf(users: readonly string[]): Promise<ReadonlyMap<string, Uint8Array>>;
-}
-
-export interface Amended {
-  readonly data: AuthData;
-  /** Users who cannot log in with a password yet, since theirs cannot be read. */
-  readonly unset: readonly string[];
 }
 
 /** @throws the errors of `hashesOf` */

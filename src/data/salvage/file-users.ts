@@ -1,5 +1,5 @@
 /** Puts the users and roles of the cluster file over those of a database. Pure. */
-import type { AuthData } from "../../adapters/etcd/database/auth-data.ts";
+import type { AuthData } from "../../adapters/etcd/database/auth-values.ts";
 import { permissionOf } from "../../adapters/etcd/member-auth.ts";
 import type { Role, User } from "../../adapters/etcd/proto/auth.ts";
 import type { AuthSpec } from "../../cluster-file/auth-spec.ts";

@@ -1,5 +1,5 @@
 /** Amends the users of a database with those changes by quorate that it lacks. Pure. */
-import type { AuthData } from "../../adapters/etcd/database/auth-data.ts";
+import type { AuthData } from "../../adapters/etcd/database/auth-values.ts";
 import type { User } from "../../adapters/etcd/proto/auth.ts";
 import type { UserChange, UserChanges } from "../../adapters/pki/user-changes.ts";
 import { withoutUsers } from "./file-users.ts";

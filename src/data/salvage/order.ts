@@ -3,8 +3,7 @@ import type { ListedMember } from "../../adapters/etcd/cluster.ts";
 import type { ChangedBlocks } from "../../adapters/host/action.ts";
 import type { Coordination, ExactChoice } from "../coordination/coordination.ts";
 import type { UserChanges } from "../../adapters/pki/user-changes.ts";
-import type { Amended } from "./amended-users.ts";
-import type { AuthData } from "./stored-users.ts";
+import type { AuthData } from "../../adapters/etcd/database/auth-values.ts";
 import type { UserDifference } from "./user-differences.ts";
 import type { HostEtcd } from "../../adapters/host/work-copy/actions.ts";
 
@@ -45,6 +44,12 @@ export interface SalvageOrder {
   readonly userChanges?: UserChanges;
   /** Data without authentication gets it. The order in a plan is without this too. */
   readonly laterAuth?: LaterAuth | undefined;
+}
+
+export interface Amended {
+  readonly data: AuthData;
+  /** Users who cannot log in with a password yet, since theirs cannot be read. */
+  readonly unset: readonly string[];
 }
 
 /** Authentication was on after the survivor's last entry. */

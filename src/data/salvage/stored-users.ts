@@ -2,7 +2,8 @@
 import { join } from "node:path";
 import { setTimeout } from "node:timers/promises";
 import type { Member } from "../../adapters/etcd/cluster.ts";
-import { authDataIn, userBuckets, type AuthData, type AuthState } from "../../adapters/etcd/database/auth-data.ts";
+import { authDataIn, userBuckets, type AuthState } from "../../adapters/etcd/database/auth-data.ts";
+import type { AuthData } from "../../adapters/etcd/database/auth-values.ts";
 import { withBoltFile } from "../../adapters/etcd/database/bolt-file.ts";
 import { storeState, type StoreState } from "../../adapters/etcd/database/mvcc.ts";
 import { pagesOf } from "../../adapters/etcd/database/pages.ts";

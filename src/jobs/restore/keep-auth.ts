@@ -2,7 +2,8 @@
 import type { UserChanges } from "../../adapters/pki/user-changes.ts";
 import { byHand, otherwise, quorate, repeating, withFile } from "../../base/errors/advice.ts";
 import { QuorateError } from "../../base/errors/errors.ts";
-import { amendedUsers, type Amended } from "../../data/salvage/amended-users.ts";
+import { amendedUsers } from "../../data/salvage/amended-users.ts";
+import type { Amended } from "../../data/salvage/order.ts";
 import type { AuthData } from "../../data/salvage/stored-users.ts";
 import { userDifferences } from "../../data/salvage/user-differences.ts";
 import { highest } from "../../engine/observe/observation.ts";

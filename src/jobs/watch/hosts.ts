@@ -8,6 +8,8 @@ import { adviceOf, adviceOnMembers } from "../advise/collect-advice.ts";
 import { otherRoot, type CertificateRow } from "../certs/certificate-rows.ts";
 import { collectCertificates } from "../certs/collect-certificates.ts";
 import { connectionCertificates } from "../connect/connection-certificates.ts";
+import { latestApplied, takenBackBy, type FileSite } from "../run/applied/compare-file.ts";
+import { withFileChecked } from "../run/applied/guard-plan.ts";
 import { observeHosts, type Hosts } from "../run/survey/observe-hosts.ts";
 import type { Survey } from "../run/survey/survey-values.ts";
 import { planOf, survey } from "../run/survey/survey.ts";
@@ -26,7 +28,18 @@ export interface ObservedHosts {
 /** Another machine may have renewed its own certificate, and warns of its end itself. */
 const isWatched = ({ use }: CertificateRow): boolean => use !== otherRoot;
 
-export async function observeAll(spec: Spec, world: World): Promise<ObservedHosts> {
+export interface WatchedFile extends Pick<FileSite, "env"> {
+  readonly text: string;
+}
+
+/** The plan of `up`, which refuses an older cluster file. Unlike `plan`, this writes no record. */
+async function checkedPlan(surveyed: Survey, world: World, { text, env }: WatchedFile): Promise<Plan> {
+  const applied = await latestApplied(world);
+  const takenBack = applied === undefined ? [] : await takenBackBy(text, applied, { spec: surveyed.spec, world, env });
+  return withFileChecked(surveyed, planOf(surveyed), { takenBack });
+}
+
+export async function observeAll(spec: Spec, world: World, file: WatchedFile): Promise<ObservedHosts> {
   const failures: unknown[] = [];
   const unknown = (cause: unknown): undefined => void failures.push(cause);
   const [surveyed, certificates, advice] = await Promise.all([
@@ -36,7 +49,8 @@ export async function observeAll(spec: Spec, world: World): Promise<ObservedHost
     adviceOf({ ...spec, backup: undefined }, world).catch(unknown),
   ]);
   const hosts = surveyed?.observation.hosts ?? (await observeHosts(spec, world));
-  return { hosts, surveyed, plan: surveyed && planOf(surveyed), certificates, advice, failures };
+  const plan = surveyed && (await checkedPlan(surveyed, world, file).catch(unknown));
+  return { hosts, surveyed, plan, certificates, advice, failures };
 }
 
 /** The nodes of a control plane are read more often than the rest, since they show what etcd's answers do not. */

@@ -135,7 +135,10 @@ export async function hostsTurn(watched: Watched): Promise<void> {
       watched.asking(async (cluster) =>
         cluster.hosts === undefined
           ? observeWithoutHosts(await seeMembers(watched, cluster), cluster.world)
-          : observeHostsState({ ...cluster.hosts, env: watched.shared.env }, watched.loaded?.text ?? ""),
+          : observeHostsState(cluster.hosts.spec, cluster.hosts.world, {
+              text: watched.loaded?.text ?? "",
+              env: watched.shared.env,
+            }),
       ),
     ),
   );

@@ -1,17 +1,10 @@
 /** Users with their password hashes, and roles, as they move from one database to another. */
 import { Role, User } from "../proto/auth.ts";
+import type { AuthData } from "./auth-values.ts";
 import type { BoltFile } from "./bolt-file.ts";
 import { decoded } from "./bolt-tree.ts";
 import type { Pair } from "./bolt-writer.ts";
 import { sortedByKey } from "./snapshot-writer.ts";
-
-/** It has secrets, so it belongs in no plan and no event. */
-export interface AuthData {
-  /** etcd refuses tokens that are older than this. */
-  readonly revision: bigint;
-  readonly users: ReadonlyMap<string, User>;
-  readonly roles: ReadonlyMap<string, Role>;
-}
 
 export const userBuckets: readonly string[] = ["authUsers", "authRoles"];
 

@@ -9,9 +9,7 @@ import { isTransient, type Plan } from "../../../engine/plan/plan.ts";
 import { hasRemains } from "../../../engine/plan/rules/remove-members.ts";
 import type { CertificateRow } from "../../../jobs/certs/certificate-rows.ts";
 import { hostsWithEndedStops } from "../../../jobs/heal/end-stops.ts";
-import { latestApplied, takenBackBy, type FileSite } from "../../../jobs/run/applied/compare-file.ts";
-import { withFileChecked } from "../../../jobs/run/applied/guard-plan.ts";
-import { observeAll } from "../../../jobs/watch/hosts.ts";
+import { observeAll, type WatchedFile } from "../../../jobs/watch/hosts.ts";
 import type { World } from "../../../world/world.ts";
 import { currentMarker } from "../heal/markers.ts";
 import { fileProblemsOf, messageOf } from "../problems.ts";
@@ -33,18 +31,14 @@ export interface HostsState extends Pick<ClusterState, "certificates" | "advice"
   readonly error: string | undefined;
 }
 
-/** @param text of the cluster file */
-export async function observeHostsState(site: FileSite & { readonly world: World }, text: string): Promise<HostsState> {
-  const { spec, world } = site;
-  const { hosts, surveyed, plan, certificates, advice, failures } = await observeAll(spec, world);
-  const applied = await latestApplied(world);
-  const takenBack = applied === undefined ? [] : await takenBackBy(text, applied, site);
+export async function observeHostsState(spec: Spec, world: World, file: WatchedFile): Promise<HostsState> {
+  const { hosts, surveyed, plan, certificates, advice, failures } = await observeAll(spec, world, file);
   return {
     certificates: certificates?.map(certificateState),
     advice,
     error: failures.length === 0 ? undefined : messageOf(failures[0]),
     hosts: Object.fromEntries(spec.members.map((member) => [member.name, hostState(member, hosts[member.name])])),
-    plan: plan && surveyed && asUpWouldSay(planView(withFileChecked(surveyed, plan, { takenBack }), hosts), spec),
+    plan: plan && asUpWouldSay(planView(plan, hosts), spec),
     clients: surveyed && clientProblemsNow(surveyed).map(clientState),
     clientHosts: surveyed && clientHostsIn(surveyed.observation),
     returned: plan && returnedIn(plan),
