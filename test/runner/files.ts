@@ -2,7 +2,7 @@
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { project } from "../lab/folders.ts";
-import { longUnitFiles, slowUnitFiles } from "./lists.ts";
+import { longUnitFiles, postponedFiles, slowUnitFiles } from "./lists.ts";
 import { promisesIn } from "./promises.ts";
 
 export type Tier = "unit" | "slow" | "smoke" | "e2e" | "lab";
@@ -25,6 +25,8 @@ export const isReal = (tier: Tier): boolean => tier === "e2e" || tier === "lab";
 
 const isQuick = (file: string): boolean => ["unit", "smoke"].includes(tierOf(file)) && !longUnitFiles.includes(file);
 
+const isInGate = (file: string): boolean => promisesIn(file).length > 0 && !postponedFiles.includes(file);
+
 export function everyFile(): string[] {
   return readdirSync(join(project, "test"), { recursive: true, encoding: "utf8" })
     .filter((path) => path.endsWith(".test.ts"))
@@ -37,7 +39,7 @@ export function filesOf(set: Exclude<SetName, "changed" | "explore">): string[] 
     case "quick":
       return everyFile().filter(isQuick);
     case "gate":
-      return everyFile().filter((file) => (isReal(tierOf(file)) ? promisesIn(file).length > 0 : !isQuick(file)));
+      return everyFile().filter((file) => (isReal(tierOf(file)) ? isInGate(file) : !isQuick(file)));
     case "all":
       return everyFile();
   }

@@ -186,6 +186,44 @@ export const slowUnitFiles: readonly string[] = [
   "vault/ssh",
 ].map(unit);
 
+/** Files with tests of promises, for which the gate has no time. Only `test:all` runs them. */
+export const postponedFiles: readonly string[] = [
+  e2e("auth/auth"),
+  e2e("auth/recovered-switch"),
+  e2e("auth/rights-table"),
+  e2e("backup/old-etcd"),
+  e2e("cli/emergencies"),
+  e2e("cli/hands"),
+  e2e("connection/any-etcd"),
+  e2e("doctor/collect"),
+  e2e("doctor/trials/slow-clients"),
+  e2e("doctor/trials/space"),
+  e2e("files/files"),
+  e2e("library/examples"),
+  e2e("lineage/backup"),
+  e2e("maintenance/data"),
+  e2e("maintenance/defragment"),
+  e2e("monitor/connection"),
+  e2e("pki/trust"),
+  e2e("records/git"),
+  e2e("rehearse/rehearse"),
+  e2e("trust/expired"),
+  e2e("trust/rotation"),
+  e2e("undo/undo"),
+  e2e("web/attacks"),
+  e2e("web/incident"),
+  lab("adopt-drift"),
+  lab("disasters-forgeries"),
+  lab("disasters-hosts"),
+  lab("executable"),
+  lab("from-a-mac"),
+  lab("heal"),
+  lab("kubeadm-deletion"),
+  lab("logged-input"),
+  lab("records"),
+  lab("up-root"),
+];
+
 /** Files with a control plane, and files whose faults are delays. Nothing else runs beside one of these. */
 export const aloneFiles: readonly string[] = [
   lab("access-pods"),
