@@ -9,7 +9,7 @@ import { promisify } from "node:util";
 import { afterAll, beforeAll, expect, test, vi } from "vitest";
 import { parse } from "yaml";
 import { BrokenCluster } from "../recovery/broken-cluster.ts";
-import { harm } from "../truth/catalogue/harms.ts";
+import { harm } from "../harness/harms.ts";
 
 vi.setConfig({ testTimeout: 240_000, hookTimeout: 120_000 });
 

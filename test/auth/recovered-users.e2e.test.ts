@@ -3,7 +3,7 @@ import { cpSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { BrokenCluster } from "../recovery/broken-cluster.ts";
-import { harm } from "../truth/catalogue/harms.ts";
+import { harm } from "../harness/harms.ts";
 
 test("a survivor that has missed a removal and a new password lets neither old login back in", async () => {
   const cluster = new BrokenCluster("3.5.30");

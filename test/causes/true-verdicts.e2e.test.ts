@@ -10,7 +10,7 @@ import { freePorts } from "../support/free-ports.ts";
 import { realEtcd, type RealEtcd, type RealEtcdOptions } from "../support/real-etcd.ts";
 import { onVersion } from "../support/matrix.ts";
 import { tcpBalancer } from "../support/tcp-balancer.ts";
-import { fillQuota } from "../truth/catalogue/faults.ts";
+import { fillQuota } from "../harness/faults.ts";
 
 async function started(options: Partial<RealEtcdOptions> = {}) {
   const etcd = await realEtcd({ version: "3.5.30", tls: false, ...options });

@@ -7,8 +7,8 @@ import { readFileSync } from "node:fs";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { DatabaseCluster } from "../maintenance/database-cluster.ts";
 import { until } from "../support/until.ts";
-import { fillQuota } from "../truth/catalogue/faults.ts";
-import { harm } from "../truth/catalogue/harms.ts";
+import { fillQuota } from "../harness/faults.ts";
+import { harm } from "../harness/harms.ts";
 import { said } from "./quorate.ts";
 
 const page = readFileSync(new URL("../../docs/emergencies.md", import.meta.url), "utf8");

@@ -2,7 +2,7 @@ import { spawn } from "node:child_process";
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 import { Serving } from "../heal/serving.ts";
 import { freePorts } from "../support/free-ports.ts";
-import { harm } from "../truth/catalogue/harms.ts";
+import { harm } from "../harness/harms.ts";
 import { ask, tokenIn } from "../web/served.ts";
 import { LeasedCluster } from "./leased-cluster.ts";
 

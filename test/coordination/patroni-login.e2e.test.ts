@@ -6,7 +6,7 @@ import { parse } from "yaml";
 import { BrokenCluster } from "../recovery/broken-cluster.ts";
 import { needClients } from "../recovery/real-clients.ts";
 import { needProgram } from "../support/programs.ts";
-import { harm } from "../truth/catalogue/harms.ts";
+import { harm } from "../harness/harms.ts";
 import { eventually, nodes, PatroniNodes } from "./patroni-nodes.ts";
 
 needClients();

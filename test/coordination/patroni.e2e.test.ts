@@ -3,7 +3,7 @@ import { expect, onTestFinished, test, vi } from "vitest";
 import { BrokenCluster } from "../recovery/broken-cluster.ts";
 import { needClients } from "../recovery/real-clients.ts";
 import { needProgram } from "../support/programs.ts";
-import { harm } from "../truth/catalogue/harms.ts";
+import { harm } from "../harness/harms.ts";
 import { eventually, nodes, PatroniNodes, type NodeName } from "./patroni-nodes.ts";
 
 needClients();

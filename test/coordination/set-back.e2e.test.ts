@@ -7,7 +7,7 @@ import { recover } from "../recovery/broken-cluster.ts";
 import { etcdFolder } from "../support/etcd-binaries.ts";
 import { needProgram } from "../support/programs.ts";
 import { until } from "../support/until.ts";
-import { harm } from "../truth/catalogue/harms.ts";
+import { harm } from "../harness/harms.ts";
 import { clientOptions } from "../workload/child.ts";
 import { LeasedCluster, lineOfType } from "./leased-cluster.ts";
 import { patroniKeys, staleNames } from "./sample-keys.ts";

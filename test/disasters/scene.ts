@@ -5,7 +5,7 @@ import type { Ended } from "../lab/execute.ts";
 import { ourUnits } from "../lab/fault-places.ts";
 import type { Lab } from "../lab/lab.ts";
 import { Operator, said, type OperatorOptions } from "../lab/operator.ts";
-import { harm } from "../truth/catalogue/harms.ts";
+import { harm } from "../harness/harms.ts";
 import { KnownClients } from "./clients.ts";
 
 export class Scene {

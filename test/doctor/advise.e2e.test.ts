@@ -1,7 +1,7 @@
 import { expect, it, onTestFinished } from "vitest";
 import { connect } from "../../src/index.ts";
 import { realEtcd } from "../support/real-etcd.ts";
-import { fillQuota } from "../truth/catalogue/faults.ts";
+import { fillQuota } from "../harness/faults.ts";
 
 it("advise names the cause of a full database in doctor's words", async () => {
   const etcd = await realEtcd({ version: "3.5.30", tls: false, args: ["--quota-backend-bytes=1048576"] });

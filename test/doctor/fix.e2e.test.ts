@@ -9,7 +9,7 @@ import { quorate } from "../cli/memory-terminal.ts";
 import { said, type Ended } from "../cli/quorate.ts";
 import { BrokenCluster } from "../recovery/broken-cluster.ts";
 import { until } from "../support/until.ts";
-import { harm } from "../truth/catalogue/harms.ts";
+import { harm } from "../harness/harms.ts";
 
 const cluster = new BrokenCluster("3.5.30");
 let keys: unknown;

@@ -5,7 +5,7 @@ import { afterAll, expect, test } from "vitest";
 import { said } from "../cli/quorate.ts";
 import { BrokenCluster } from "../recovery/broken-cluster.ts";
 import { until } from "../support/until.ts";
-import { databaseIn, overwrite } from "../truth/catalogue/harms.ts";
+import { databaseIn, overwrite } from "../harness/harms.ts";
 
 const cluster = new BrokenCluster("3.5.30");
 afterAll(() => cluster.leave());

@@ -11,7 +11,7 @@ import { childrenOf, startOf } from "../lab/process.ts";
 import { DatabaseCluster } from "../maintenance/database-cluster.ts";
 import { freePorts } from "../support/free-ports.ts";
 import { until } from "../support/until.ts";
-import { harm } from "../truth/catalogue/harms.ts";
+import { harm } from "../harness/harms.ts";
 import { ask, tokenIn } from "../web/served.ts";
 import { quickPaces, Serving } from "./serving.ts";
 

@@ -2,8 +2,8 @@
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { needClients } from "../recovery/real-clients.ts";
 import { expectWhole } from "../truth/catalogue/checks.ts";
-import { putKeys } from "../truth/catalogue/etcdctl.ts";
-import { harm, harms } from "../truth/catalogue/harms.ts";
+import { putKeys } from "../harness/etcdctl.ts";
+import { harm, harms } from "../harness/harms.ts";
 import { said, Scene } from "./anywhere.ts";
 import { createDockerLab, type DockerLab } from "./by-docker.ts";
 import { slowlyUntil } from "./place.ts";

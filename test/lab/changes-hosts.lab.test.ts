@@ -1,6 +1,6 @@
 /** Follows docs/members.md to replace a host while clients send requests. */
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { harm } from "../truth/catalogue/harms.ts";
+import { harm } from "../harness/harms.ts";
 import { members, nothingToDo, underLoad, voters } from "./change.ts";
 import { ourUnits } from "./fault-places.ts";
 import { Guide } from "./guide.ts";

@@ -9,7 +9,7 @@ import { plainTraits, withTraits } from "../repairs/generate.ts";
 import { afterStep } from "../repairs/mistakes/edits.ts";
 import { peerUrlOf } from "../repairs/settings.ts";
 import { UnitsSite } from "../repairs/units/site.ts";
-import { insist, keysOf, memberList, putKeys } from "../truth/catalogue/etcdctl.ts";
+import { insist, keysOf, memberList, putKeys } from "../harness/etcdctl.ts";
 
 const lab = labOfFile("units");
 const caseWith = (traits: string) => withTraits({ id: "plain", ...plainTraits }, traits);

@@ -1,7 +1,7 @@
 /** What the kill of a drill and the helpers of a check set off, under systemd and Docker. */
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { until } from "../support/until.ts";
-import { untilServing } from "../truth/catalogue/etcdctl.ts";
+import { untilServing } from "../harness/etcdctl.ts";
 import { putFiles } from "./by-layout.ts";
 import { leadBy } from "./change.ts";
 import { expectNoTraces } from "./drill-traces.ts";

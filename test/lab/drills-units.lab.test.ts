@@ -1,6 +1,6 @@
 /** Drills on other people's units and containers, without a cluster file. */
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { keysOf, memberList, putKeys } from "../truth/catalogue/etcdctl.ts";
+import { keysOf, memberList, putKeys } from "../harness/etcdctl.ts";
 import { expectNoTraces, verdictsIn } from "./drill-traces.ts";
 import { said } from "./operator.ts";
 import { SetUpCluster } from "./set-ups/cluster.ts";

@@ -1,6 +1,6 @@
 /** Members on the lab's hosts, as places of the catalogue of faults. A member is given by its host. */
 import { join } from "node:path";
-import type { WithFiles } from "../truth/catalogue/place.ts";
+import type { WithFiles } from "../harness/place.ts";
 import type { LabHost } from "./host.ts";
 
 /** Where this process finds a path of the host, also below the host's own mounts. It must have no absolute link. */

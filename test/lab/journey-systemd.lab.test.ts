@@ -5,7 +5,7 @@
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { Scene } from "../disasters/scene.ts";
 import { recover } from "../recovery/lab-scene.ts";
-import { harm } from "../truth/catalogue/harms.ts";
+import { harm } from "../harness/harms.ts";
 import { ourUnits } from "./fault-places.ts";
 import { createLab } from "./lab.ts";
 import { Operator } from "./operator.ts";

@@ -5,7 +5,7 @@ import { readFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect } from "vitest";
 import { etcdFolder } from "../support/etcd-binaries.ts";
-import { harm } from "../truth/catalogue/harms.ts";
+import { harm } from "../harness/harms.ts";
 import { createKubeadmLab, kubectl, untilApiReady } from "./by-kubeadm.ts";
 import type { Ended } from "./execute.ts";
 import { staticPods } from "./fault-places.ts";

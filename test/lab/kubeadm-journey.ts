@@ -1,6 +1,6 @@
 /** quorate on the only node of a kubeadm cluster, without a file or SSH. kubectl judges. */
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { harm } from "../truth/catalogue/harms.ts";
+import { harm } from "../harness/harms.ts";
 import { createKubeadmLab, kubectl } from "./by-kubeadm.ts";
 import { until } from "./execute.ts";
 import { staticPods } from "./fault-places.ts";

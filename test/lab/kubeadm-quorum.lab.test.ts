@@ -1,7 +1,7 @@
 /** A cluster of kubeadm without a quorum. The tests build on each other. */
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { needClients } from "../recovery/real-clients.ts";
-import { harm } from "../truth/catalogue/harms.ts";
+import { harm } from "../harness/harms.ts";
 import { staticPods } from "./fault-places.ts";
 import { eventually, KubeadmCluster, nameOnlyItself } from "./kubeadm-cluster.ts";
 import { openWatch, resume } from "./kubeadm-watch.ts";

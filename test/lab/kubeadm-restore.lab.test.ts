@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { parse } from "yaml";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { needClients } from "../recovery/real-clients.ts";
-import { fillQuota } from "../truth/catalogue/faults.ts";
+import { fillQuota } from "../harness/faults.ts";
 import { kubectl } from "./by-kubeadm.ts";
 import { eventually, KubeadmCluster, manifests } from "./kubeadm-cluster.ts";
 import { openWatch, resume } from "./kubeadm-watch.ts";

@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { needClients } from "../recovery/real-clients.ts";
-import { harm } from "../truth/catalogue/harms.ts";
+import { harm } from "../harness/harms.ts";
 import { staticPods } from "./fault-places.ts";
 import { eventually, KubeadmCluster, manifestsOf, nameOnlyItself, pidsOf } from "./kubeadm-cluster.ts";
 import { openWatch, resume } from "./kubeadm-watch.ts";

@@ -1,6 +1,6 @@
 /** Members whose directories for data and WAL are mount points, which cannot be renamed. */
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { harm } from "../truth/catalogue/harms.ts";
+import { harm } from "../harness/harms.ts";
 import { ourUnits } from "./fault-places.ts";
 import { createLab, type Lab } from "./lab.ts";
 import { Operator, said } from "./operator.ts";

@@ -6,18 +6,10 @@ import { crashingQuorate } from "../support/crashing.ts";
 import { etcdFolder } from "../support/etcd-binaries.ts";
 import { plainOutput } from "../support/plain-output.ts";
 import { testAuthority } from "../support/test-certificates.ts";
-import {
-  insist,
-  keysOf,
-  memberList,
-  putKeys,
-  untilServing,
-  type Keys,
-  type ListedMember,
-} from "../truth/catalogue/etcdctl.ts";
-import { faults, fillerKey } from "../truth/catalogue/faults.ts";
-import { harm, harms } from "../truth/catalogue/harms.ts";
-import type { WithEtcdctl, WithFiles } from "../truth/catalogue/place.ts";
+import { insist, keysOf, memberList, putKeys, untilServing, type Keys, type ListedMember } from "../harness/etcdctl.ts";
+import { faults, fillerKey } from "../harness/faults.ts";
+import { harm, harms } from "../harness/harms.ts";
+import type { WithEtcdctl, WithFiles } from "../harness/place.ts";
 import { until, type Ended, type ExecuteOptions } from "./execute.ts";
 import { seenFromHere } from "./fault-places.ts";
 import { labFolder, project } from "./folders.ts";

@@ -1,7 +1,7 @@
 /** Repairs on three nodes of kubeadm, without a cluster file. etcdctl, kubectl and the nodes' files judge. */
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { needClients } from "../recovery/real-clients.ts";
-import { harm } from "../truth/catalogue/harms.ts";
+import { harm } from "../harness/harms.ts";
 import { staticPods } from "./fault-places.ts";
 import type { LabHost } from "./host.ts";
 import { KubeadmCluster, loseData } from "./kubeadm-cluster.ts";

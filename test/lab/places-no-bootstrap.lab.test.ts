@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { harm, harms } from "../truth/catalogue/harms.ts";
+import { harm, harms } from "../harness/harms.ts";
 import { faultsOn, runRepair } from "../truth/catalogue/proof.ts";
 import { slowlyUntil } from "./place.ts";
 import { withoutBootstrapFlags } from "./set-ups/on-hosts.ts";

@@ -13,7 +13,7 @@ import { untilNoted } from "../repairs/notes.ts";
 import { lastBootstrapOf } from "../repairs/settings.ts";
 import { scriptPath } from "../repairs/start-scripts.ts";
 import { writeBeforeBackup } from "../repairs/writes.ts";
-import { insist, memberList, untilServing } from "../truth/catalogue/etcdctl.ts";
+import { insist, memberList, untilServing } from "../harness/etcdctl.ts";
 import { said } from "./anywhere.ts";
 
 const lab = labOfFile("units");

@@ -10,7 +10,7 @@ import { stageFault } from "../repairs/stage-fault.ts";
 import { inNetworkOf } from "../repairs/units/host-circumstances.ts";
 import type { Hosts } from "../repairs/units/hosts.ts";
 import { writeBeforeBackup } from "../repairs/writes.ts";
-import { untilServing } from "../truth/catalogue/etcdctl.ts";
+import { untilServing } from "../harness/etcdctl.ts";
 import { must } from "./execute.ts";
 
 const lab = labOfFile("units");

@@ -1,7 +1,7 @@
 /** Repairs and their rehearsals on StatefulSets in the shapes of other people's charts, with a real kubelet. */
 import { afterAll, describe, expect, test } from "vitest";
 import { needClients } from "../recovery/real-clients.ts";
-import { harm } from "../truth/catalogue/harms.ts";
+import { harm } from "../harness/harms.ts";
 import { said, Scene } from "./anywhere.ts";
 import { createPodsLab, type PodOptions, type PodPlace } from "./by-pods.ts";
 import { slowlyUntil } from "./place.ts";

@@ -7,7 +7,7 @@ import { isProhibited } from "../../src/adapters/host/ssh/prohibition.ts";
 import { openSshShell } from "../../src/adapters/host/ssh/ssh-host.ts";
 import type { SshTarget } from "../../src/adapters/host/ssh/ssh-target.ts";
 import { openTunnel } from "../../src/adapters/host/ssh/tunnel.ts";
-import { faults } from "../truth/catalogue/faults.ts";
+import { faults } from "../harness/faults.ts";
 import { Scene } from "../truth/catalogue/proof.ts";
 import { must } from "./execute.ts";
 import { inside, namespaceOf } from "./network.ts";

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
 import type { UpgradeCheck } from "../../src/index.ts";
 import { etcdFolder } from "../support/etcd-binaries.ts";
-import { untilServing } from "../truth/catalogue/etcdctl.ts";
+import { untilServing } from "../harness/etcdctl.ts";
 import { project } from "./folders.ts";
 import { said } from "./operator.ts";
 import { SetUpCluster } from "./set-ups/cluster.ts";

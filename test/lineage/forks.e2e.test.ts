@@ -6,7 +6,7 @@ import { memberNamed } from "../../src/cluster-file/spec.ts";
 import { loadSpec, type Spec } from "../../src/index.ts";
 import { said } from "../cli/quorate.ts";
 import { BrokenCluster, recover } from "../recovery/broken-cluster.ts";
-import { harm } from "../truth/catalogue/harms.ts";
+import { harm } from "../harness/harms.ts";
 
 const cluster = new BrokenCluster("3.5.30");
 const pair = ["etcd-1", "etcd-2"];

@@ -6,8 +6,8 @@ import { openClient, op, type EtcdClient } from "../etcd-client/client.ts";
 import { said, type Ended, LocalOperator } from "../cli/quorate.ts";
 import { etcdFolder } from "../support/etcd-binaries.ts";
 import { until } from "../support/until.ts";
-import { databaseIn } from "../truth/catalogue/harms.ts";
-import type { WithFiles } from "../truth/catalogue/place.ts";
+import { databaseIn } from "../harness/harms.ts";
+import type { WithFiles } from "../harness/place.ts";
 import { clientOptions } from "../workload/child.ts";
 
 export interface MemberRow {

@@ -13,7 +13,7 @@ import { connect } from "../../src/jobs/open.ts";
 import { grpcBalancer, type GrpcBalancer } from "../support/grpc-balancer.ts";
 import { realEtcd, type RealEtcd } from "../support/real-etcd.ts";
 import { until } from "../support/until.ts";
-import { fillQuota } from "../truth/catalogue/faults.ts";
+import { fillQuota } from "../harness/faults.ts";
 
 const version = "3.5.30";
 const quota = "--quota-backend-bytes=2000000";

@@ -2,7 +2,7 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { said } from "../cli/quorate.ts";
 import { until } from "../support/until.ts";
 import { everyPoint, oneOf } from "../support/matrix.ts";
-import { fillQuota } from "../truth/catalogue/faults.ts";
+import { fillQuota } from "../harness/faults.ts";
 import { DatabaseCluster } from "./database-cluster.ts";
 
 /** Two boundaries per step: one compaction, three defragmentations, one transfer of leadership, one disarmed alarm. */

@@ -2,7 +2,7 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { said } from "../cli/quorate.ts";
 import { until } from "../support/until.ts";
 import { onVersion } from "../support/matrix.ts";
-import { fillQuota } from "../truth/catalogue/faults.ts";
+import { fillQuota } from "../harness/faults.ts";
 import { DatabaseCluster } from "./database-cluster.ts";
 
 const quota = 16 << 20;

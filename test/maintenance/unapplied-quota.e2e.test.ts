@@ -5,7 +5,7 @@ import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vit
 import { openWorld } from "../../src/world/open.ts";
 import { said } from "../cli/quorate.ts";
 import { eventually, startMonitor } from "../monitor/started.ts";
-import { fillQuota } from "../truth/catalogue/faults.ts";
+import { fillQuota } from "../harness/faults.ts";
 import { DatabaseCluster } from "./database-cluster.ts";
 
 const running = 8 * 2 ** 20;

@@ -5,8 +5,8 @@ import { setTimeout as pause } from "node:timers/promises";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import type { Disturbance, LockHolder, StopEffect } from "../../src/adapters/host/host.ts";
 import { setOff, type Consequence } from "../../src/adapters/host/set-off.ts";
-import { insist, keysOf, putKeys, untilServing, type Keys } from "../truth/catalogue/etcdctl.ts";
-import type { WithEtcdctl } from "../truth/catalogue/place.ts";
+import { insist, keysOf, putKeys, untilServing, type Keys } from "../harness/etcdctl.ts";
+import type { WithEtcdctl } from "../harness/place.ts";
 import { RemoteRuns, type Launch, type RemoteRun } from "./remote-runs.ts";
 import type { Found, Target } from "./run.ts";
 

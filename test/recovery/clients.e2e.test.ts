@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { openClient } from "../etcd-client/client.ts";
 import { until } from "../support/until.ts";
-import { harm } from "../truth/catalogue/harms.ts";
+import { harm } from "../harness/harms.ts";
 import { clientOptions } from "../workload/child.ts";
 import { BrokenCluster } from "./broken-cluster.ts";
 import { needClients, startApiServer, startPatroni } from "./real-clients.ts";

@@ -2,7 +2,7 @@
 import { beforeAll, expect, onTestFinished, test } from "vitest";
 import { ReleasedCluster } from "../releases/released-cluster.ts";
 import { buildReleases, releases } from "../releases/releases.ts";
-import { harm } from "../truth/catalogue/harms.ts";
+import { harm } from "../harness/harms.ts";
 import { recover } from "./broken-cluster.ts";
 
 beforeAll(() => buildReleases());

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { said } from "../cli/quorate.ts";
 import { explores } from "../support/matrix.ts";
-import { harm } from "../truth/catalogue/harms.ts";
+import { harm } from "../harness/harms.ts";
 import { BrokenCluster, recover } from "./broken-cluster.ts";
 
 const cluster = new BrokenCluster("3.5.30");

@@ -3,7 +3,7 @@ import { execFileSync } from "node:child_process";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { said } from "../cli/quorate.ts";
 import { onVersion } from "../support/matrix.ts";
-import { harm } from "../truth/catalogue/harms.ts";
+import { harm } from "../harness/harms.ts";
 import { BrokenCluster, recover } from "./broken-cluster.ts";
 
 const digestsIn = (folder: string): string =>

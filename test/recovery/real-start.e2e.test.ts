@@ -10,7 +10,7 @@ import { checkSurvivor } from "../../src/engine/steps/check-survivor.ts";
 import { returnData } from "../../src/engine/steps/return-data.ts";
 import { open, QuorateError } from "../../src/index.ts";
 import type { JobEvent } from "../../src/jobs/events.ts";
-import { harm } from "../truth/catalogue/harms.ts";
+import { harm } from "../harness/harms.ts";
 import { BrokenCluster } from "./broken-cluster.ts";
 
 vi.mock("../../src/data/backup/scratch-etcd.ts", { spy: true });

@@ -6,7 +6,7 @@ import type { Diagnosis } from "../../src/engine/diagnosis/diagnosis.ts";
 import { said } from "../cli/quorate.ts";
 import { compare, op } from "../etcd-client/client.ts";
 import { onVersion } from "../support/matrix.ts";
-import { harm } from "../truth/catalogue/harms.ts";
+import { harm } from "../harness/harms.ts";
 import { BrokenCluster, recover } from "./broken-cluster.ts";
 
 const all = ["etcd-0", "etcd-1", "etcd-2"];

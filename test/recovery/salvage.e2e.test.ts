@@ -8,7 +8,7 @@ import { said } from "../cli/quorate.ts";
 import { AlarmType, compare, op } from "../etcd-client/client.ts";
 import { testedVersions } from "../support/etcd-binaries.ts";
 import { onVersion } from "../support/matrix.ts";
-import { harm } from "../truth/catalogue/harms.ts";
+import { harm } from "../harness/harms.ts";
 import { BrokenCluster } from "./broken-cluster.ts";
 
 const recover = ["recover", "--yes", "--name", "trial"];

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
 import { said } from "../cli/quorate.ts";
 import { freePorts } from "../support/free-ports.ts";
-import { harm } from "../truth/catalogue/harms.ts";
+import { harm } from "../harness/harms.ts";
 import { BrokenCluster } from "./broken-cluster.ts";
 
 const cluster = new BrokenCluster("3.4.23");

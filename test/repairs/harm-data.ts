@@ -1,7 +1,7 @@
 /** The catalogue's harms, for members whose WAL may lie elsewhere. */
 import { rmSync } from "node:fs";
-import { damageWal, harms } from "../truth/catalogue/harms.ts";
-import type { WithFiles } from "../truth/catalogue/place.ts";
+import { damageWal, harms } from "../harness/harms.ts";
+import type { WithFiles } from "../harness/place.ts";
 import type { Traits } from "./case.ts";
 import { walDirectoryOf } from "./quirks.ts";
 

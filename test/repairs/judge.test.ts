@@ -1,6 +1,6 @@
 /** The judge must be able to fail. These sites answer as etcdctl does after a repair that has gone wrong. */
 import { expect, test } from "vitest";
-import type { Keys } from "../truth/catalogue/etcdctl.ts";
+import type { Keys } from "../harness/etcdctl.ts";
 import { membersOf, type RepairCase } from "./case.ts";
 import { plainTraits } from "./generate.ts";
 import { judgeMembers, judgeRepair, type JudgedSite } from "./judge.ts";

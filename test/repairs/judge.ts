@@ -1,8 +1,8 @@
 /** Judges a repair with etcdctl and the owner's files. Each function returns its complaint, or nothing. */
 import { setTimeout as pause } from "node:timers/promises";
 import { isDeepStrictEqual } from "node:util";
-import { insist, memberList, type Keys } from "../truth/catalogue/etcdctl.ts";
-import type { WithEtcdctl } from "../truth/catalogue/place.ts";
+import { insist, memberList, type Keys } from "../harness/etcdctl.ts";
+import type { WithEtcdctl } from "../harness/place.ts";
 import { hasUsers, hostedOf, placeOf, type RepairCase } from "./case.ts";
 import type { Site } from "./site.ts";
 import { ballastPrefix } from "./writes.ts";

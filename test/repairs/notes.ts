@@ -2,7 +2,7 @@
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
-import { makeLeader, memberList } from "../truth/catalogue/etcdctl.ts";
+import { makeLeader, memberList } from "../harness/etcdctl.ts";
 import { hostedOf, type Traits } from "./case.ts";
 import type { Complaint } from "./judge.ts";
 import type { Site } from "./site.ts";

@@ -1,6 +1,6 @@
 /** What a case needs of the place where it runs. All places share the build, the faults and the judge. */
 import type { Ended } from "../lab/execute.ts";
-import type { WithEtcdctl, WithFiles } from "../truth/catalogue/place.ts";
+import type { WithEtcdctl, WithFiles } from "../harness/place.ts";
 import type { RepairCase } from "./case.ts";
 import type { Bootstrap, Layout } from "./settings.ts";
 

@@ -1,6 +1,6 @@
 /** Stages the fault of a case, and waits until it shows. */
 import { setTimeout as pause } from "node:timers/promises";
-import { insist, makeLeader, untilServing } from "../truth/catalogue/etcdctl.ts";
+import { insist, makeLeader, untilServing } from "../harness/etcdctl.ts";
 import { quorumOf, survivorsOf, victimsOf, type RepairCase } from "./case.ts";
 import { harmData } from "./harm-data.ts";
 import { lastBootstrapOf } from "./settings.ts";

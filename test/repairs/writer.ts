@@ -1,7 +1,7 @@
 /** A client that keeps writing, through every member in turn, and knows which writes were acknowledged. */
 import { setTimeout as pause } from "node:timers/promises";
-import { insist } from "../truth/catalogue/etcdctl.ts";
-import type { WithEtcdctl } from "../truth/catalogue/place.ts";
+import { insist } from "../harness/etcdctl.ts";
+import type { WithEtcdctl } from "../harness/place.ts";
 import { hostedOf, quorumOf, survivorsOf, type Traits } from "./case.ts";
 import type { Complaint } from "./judge.ts";
 import { oldestKey } from "./writes.ts";

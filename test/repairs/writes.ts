@@ -1,6 +1,6 @@
 /** The writes of a case, before and after its backup. */
 import { randomBytes } from "node:crypto";
-import { insist, putKeys, type Keys } from "../truth/catalogue/etcdctl.ts";
+import { insist, putKeys, type Keys } from "../harness/etcdctl.ts";
 import { survivorsOf, type RepairCase } from "./case.ts";
 import { snapshotCount } from "./settings.ts";
 import type { Site } from "./site.ts";

@@ -1,6 +1,6 @@
 /** The cases of the comparison with etcd's own tools: a history, and damage to each member, both chosen by a seed. */
 import * as fc from "fast-check";
-import { damages, type Damage } from "../truth/catalogue/damage.ts";
+import { damages, type Damage } from "../harness/damage.ts";
 import { draw } from "../support/draw.ts";
 import { happenings, type Happening } from "./history.ts";
 

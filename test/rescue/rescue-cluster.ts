@@ -11,7 +11,7 @@ import { freePorts } from "../support/free-ports.ts";
 import { until } from "../support/until.ts";
 import { clientOptions } from "../workload/child.ts";
 import type { RescueCase } from "./cases.ts";
-import type { MemberFiles } from "../truth/catalogue/damage.ts";
+import type { MemberFiles } from "../harness/damage.ts";
 
 const run = promisify(execFile);
 

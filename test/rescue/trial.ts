@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { promisify } from "node:util";
 import { said } from "../cli/quorate.ts";
 import type { RescueCase } from "./cases.ts";
-import { damages } from "../truth/catalogue/damage.ts";
+import { damages } from "../harness/damage.ts";
 import { liveThrough } from "./history.ts";
 import { login, RescueCluster } from "./rescue-cluster.ts";
 

@@ -1,5 +1,5 @@
 /** What a case of the outside judge consists of. It is plain data, so that one that has failed can be stored. */
-import type { Damage } from "./catalogue/damage.ts";
+import type { Damage } from "../harness/damage.ts";
 
 /** Members are named by their index. */
 type Members = readonly number[];

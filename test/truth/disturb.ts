@@ -1,7 +1,7 @@
 /** Applies disturbances, as an operator, a script or a failing machine could. */
 import { mkdirSync, rmSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
-import { damages } from "./catalogue/damage.ts";
+import { damages } from "../harness/damage.ts";
 import { nameOf, type Disturbance, type Of, type Primitive } from "./case.ts";
 import { moveToDisk, unmount } from "./disks.ts";
 import { put } from "./gateway.ts";

@@ -4,7 +4,7 @@
  */
 import * as fc from "fast-check";
 import { draw } from "../support/draw.ts";
-import type { Damage } from "./catalogue/damage.ts";
+import type { Damage } from "../harness/damage.ts";
 import type { Disturbance, Primitive, Repair, Transaction, TruthCase } from "./case.ts";
 import { versions, weighted } from "./generate.ts";
 

@@ -1,7 +1,7 @@
 /** Makes a case from a seed. Nothing here knows a cause of quorate. */
 import * as fc from "fast-check";
 import { draw } from "../support/draw.ts";
-import { damages, type Damage } from "./catalogue/damage.ts";
+import { damages, type Damage } from "../harness/damage.ts";
 import type { Act, Change, Disturbance, Part, Primitive, TruthCase } from "./case.ts";
 
 /** They take turns by the seed. The list is fixed, so that a seed means the same on every machine. */

@@ -6,7 +6,7 @@ import { afterAll, beforeAll, expect, it } from "vitest";
 import { DatabaseCluster } from "../maintenance/database-cluster.ts";
 import { freePorts } from "../support/free-ports.ts";
 import { needProgram } from "../support/programs.ts";
-import { harm } from "../truth/catalogue/harms.ts";
+import { harm } from "../harness/harms.ts";
 import { expectText, expectUsable, newPage } from "./browser.ts";
 import { launch, signIn } from "./chromium.ts";
 import { startServe, tokenIn } from "./served.ts";

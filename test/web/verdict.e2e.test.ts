@@ -12,7 +12,7 @@ import { DatabaseCluster } from "../maintenance/database-cluster.ts";
 import { startReceiver } from "../monitor/receiver.ts";
 import { freePorts } from "../support/free-ports.ts";
 import { needProgram } from "../support/programs.ts";
-import { fillQuota } from "../truth/catalogue/faults.ts";
+import { fillQuota } from "../harness/faults.ts";
 import { expectText, expectUsable, newPage } from "./browser.ts";
 import { launch, signIn } from "./chromium.ts";
 import { ask, startServe, tokenIn } from "./served.ts";

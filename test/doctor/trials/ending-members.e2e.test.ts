@@ -2,7 +2,7 @@
 import { cpSync, renameSync } from "node:fs";
 import { expect } from "vitest";
 import { until } from "../../lab/execute.ts";
-import { harms } from "../../truth/catalogue/harms.ts";
+import { harms } from "../../harness/harms.ts";
 import { changeValues } from "./ending/damage.ts";
 import {
   changeMembers,

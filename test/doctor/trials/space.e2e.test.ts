@@ -3,7 +3,7 @@ import { expect } from "vitest";
 import { until } from "../../lab/execute.ts";
 import { DatabaseCluster } from "../../maintenance/database-cluster.ts";
 import type { RealEtcd } from "../../support/real-etcd.ts";
-import { fillQuota } from "../../truth/catalogue/faults.ts";
+import { fillQuota } from "../../harness/faults.ts";
 import { runTrials } from "./run-trials.ts";
 import { localShell, runAdvice } from "./shell.ts";
 import { compactAll, fill, quotaBytes, smallEtcd, statusOf } from "./staging/filling.ts";

@@ -6,7 +6,7 @@ import { LocalOperator, said } from "../../cli/quorate.ts";
 import { recover } from "../../recovery/broken-cluster.ts";
 import { freePorts } from "../../support/free-ports.ts";
 import { until } from "../../support/until.ts";
-import { harm } from "../../truth/catalogue/harms.ts";
+import { harm } from "../../harness/harms.ts";
 import { ask, tokenIn } from "../../web/served.ts";
 import { ReleasedCluster } from "../released-cluster.ts";
 import { isFrom, type Release } from "../releases.ts";

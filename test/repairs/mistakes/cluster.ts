@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
 import { isDeepStrictEqual } from "node:util";
 import type { LabHost } from "../../lab/host.ts";
-import { keysOf, memberList, untilServing, type Keys, type ListedMember } from "../../truth/catalogue/etcdctl.ts";
+import { keysOf, memberList, untilServing, type Keys, type ListedMember } from "../../harness/etcdctl.ts";
 import { buildCluster } from "../build-cluster.ts";
 import type { RepairCase } from "../case.ts";
 import { walDirectoryOf } from "../quirks.ts";

@@ -1,7 +1,7 @@
 /** What must hold after a repair. Only etcd's own tools and the hosts' files are asked. */
 import { expect } from "vitest";
-import { insist, keysOf, memberList, untilServing, type Keys } from "./etcdctl.ts";
-import type { OwnedPlace, WithEtcdctl } from "./place.ts";
+import { insist, keysOf, memberList, untilServing, type Keys } from "../../harness/etcdctl.ts";
+import type { OwnedPlace, WithEtcdctl } from "../../harness/place.ts";
 
 /** Every member is a voter and has exactly these keys, and no alarm is raised. */
 export async function expectWhole(place: WithEtcdctl, keys: Keys): Promise<void> {

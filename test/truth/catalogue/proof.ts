@@ -5,8 +5,8 @@ import { SetUpCluster } from "../../lab/set-ups/cluster.ts";
 import { Shell } from "../../lab/set-ups/shell.ts";
 import type { SetUp } from "../../lab/set-ups/set-up.ts";
 import { expectEditTakesEffect, expectUntouched, expectWhole } from "./checks.ts";
-import { insist, makeLeader, putKeys, type Keys } from "./etcdctl.ts";
-import { faults, type FaultName } from "./faults.ts";
+import { insist, makeLeader, putKeys, type Keys } from "../../harness/etcdctl.ts";
+import { faults, type FaultName } from "../../harness/faults.ts";
 
 interface Case {
   readonly fault: FaultName;

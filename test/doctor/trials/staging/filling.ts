@@ -1,7 +1,7 @@
 /** Fills the database of a single member. */
 import { openClient, type EtcdClient } from "../../../etcd-client/client.ts";
 import type { RealEtcd } from "../../../support/real-etcd.ts";
-import { fillQuota } from "../../../truth/catalogue/faults.ts";
+import { fillQuota } from "../../../harness/faults.ts";
 import type { Setting } from "../trial.ts";
 import { memberOf, mustCtl, plainEtcd } from "./plain-etcd.ts";
 
