@@ -96,9 +96,3 @@ export function clientProblems({ documents }: Pick<Answer, "documents">): Proble
   }
   return [...latest.values()].flat();
 }
-
-/** @returns the words of each command in the advice that begins with this program, without that */
-export const advisedCommands = (program: string, problems: readonly Problem[]): string[][] =>
-  problems.flatMap(({ next = "" }) =>
-    [...next.matchAll(new RegExp(`\`${program} ([^\`]+)\``, "g"))].map(([, words = ""]) => words.split(" ")),
-  );

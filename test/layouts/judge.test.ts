@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { advisedCommands, clientProblems, type Problem } from "./answer.ts";
+import { clientProblems, type Problem } from "./answer.ts";
 import { longestOutage } from "./judge.ts";
 
 const problem = (code: string, client: string): Problem => ({ code, client, message: "" });
@@ -19,11 +19,4 @@ test("what a run says last about a client counts", () => {
     { problems: [last] },
   ];
   expect(clientProblems({ documents })).toEqual([last, other]);
-});
-
-test("the advised commands are those in backticks", () => {
-  const next = "run `systemctl daemon-reload` there, and run `quorate up --balancer-updated`";
-  const problems = [{ ...problem("E_CLIENT_WAITS", "one"), next }];
-  expect(advisedCommands("systemctl", problems)).toEqual([["daemon-reload"]]);
-  expect(advisedCommands("quorate", problems)).toEqual([["up", "--balancer-updated"]]);
 });

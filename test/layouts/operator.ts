@@ -1,8 +1,10 @@
 /** An operator who makes exactly the printed edits, and runs exactly the advised commands. */
 import { lstatSync, rmSync } from "node:fs";
 import { join } from "node:path";
+import { argumentsIn, commandOf } from "../harness/advice/commands.ts";
+import { withYes } from "../harness/advice/consent.ts";
 import type { Transcript } from "../repairs/transcript.ts";
-import { advisedCommands, clientProblems, problemsOf, runQuorate, standstillSeconds } from "./answer.ts";
+import { clientProblems, problemsOf, runQuorate, standstillSeconds } from "./answer.ts";
 import type { Answer, Problem } from "./answer.ts";
 import { editOf, fromFirstForms, WrongEdit } from "./edits.ts";
 import { changedIn, Complaint, type Judge } from "./judge.ts";
@@ -13,6 +15,9 @@ const mostRounds = 6;
 
 const hasFlag = (flag: string, problems: readonly Problem[]): boolean =>
   problems.some(({ next }) => next?.includes(flag) === true);
+
+const advisedCommands = (program: string, problems: readonly Problem[]): string[][] =>
+  problems.flatMap(({ next = "" }) => argumentsIn(next, program));
 
 const summaryOf = (problems: readonly Problem[]): string =>
   problems.map(({ code, message }) => `${code}: ${message}`).join("; ");
@@ -39,8 +44,8 @@ export class Operator {
   /** Runs one command, which must end as done or as waiting, with every client served and nothing else restarted. */
   async run(words: readonly string[]): Promise<Answer> {
     const [began, starts] = [Date.now(), await this.judge.clientStarts()];
-    const consent = words[0] === "backup" || words.includes("--yes") ? [] : ["--yes"];
-    const answer = await runQuorate(this.site, [...words, ...consent, "--json"], this.transcript);
+    const agreed = words[0] === "backup" ? words : withYes(words);
+    const answer = await runQuorate(this.site, [...agreed, "--json"], this.transcript);
     this.acts.push(`${words.join(" ")} (${answer.code ?? "killed"})`);
     const isRestore = words[0] === "restore";
     if (answer.code === undefined) {
@@ -100,7 +105,7 @@ export class Operator {
       const lines = this.hasFirstForms ? fromFirstForms(printed, client.definition.startFile) : printed;
       for (const line of lines) this.#edit(client, line);
       edits += lines.length;
-      for (const command of new Set(advisedCommands("systemctl", own).map((words) => words.join(" ")))) {
+      for (const command of new Set(advisedCommands("systemctl", own).map(commandOf))) {
         this.transcript.note(`${client.host.name}# systemctl ${command}`);
         const { code, stderr } = await client.host.exec(`systemctl ${command}`);
         if (code !== 0) throw new Complaint(`the advised systemctl ${command} fails: ${stderr.trim()}`);

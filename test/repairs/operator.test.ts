@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
-import type { AdvisedStep } from "./advice.ts";
+import type { Step } from "../harness/advice/steps.ts";
 import type { Traits } from "./case.ts";
 import { plainTraits } from "./generate.ts";
 import { bundleName, Operator } from "./operator.ts";
@@ -13,14 +13,14 @@ import { Transcript } from "./transcript.ts";
 const directory = mkdtempSync(join(tmpdir(), "quorate-operator-"));
 afterAll(() => rmSync(directory, { recursive: true }));
 
-const step = (command: string, condition?: string): AdvisedStep => ({
+const step = (command: string, condition?: string): Step => ({
   text: `run ${command}`,
   commands: [command.split(" ")],
   if: condition,
 });
 
 /** @param refusals the repairs fail with these in turn, and then succeed */
-async function follow(fault: Traits["fault"], steps: readonly AdvisedStep[], refusals: readonly string[] = []) {
+async function follow(fault: Traits["fault"], steps: readonly Step[], refusals: readonly string[] = []) {
   const typed: string[] = [];
   const answer = JSON.stringify({ diagnosis: { summary: "down", findings: [{ steps }] }, repair: { kind: "none" } });
   const shell: Shell = {

@@ -1,6 +1,8 @@
 /** The operator of a case runs the first command that doctor prints, and answers at most one question. */
 import { copyFileSync, existsSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { withoutSudo } from "../harness/advice/commands.ts";
+import { consenting, withName, withYes } from "../harness/advice/consent.ts";
 import type { Ended } from "../lab/execute.ts";
 import { hasLostHosts, stepsToFirstCommand, type DoctorAnswer } from "./advice.ts";
 import { placeOf, quorumOf, survivorsOf, victimsOf, type RepairCase } from "./case.ts";
@@ -78,7 +80,7 @@ export class Operator {
     const steps = answer === undefined ? [] : stepsToFirstCommand(answer, this.one);
     const offer = (answer?.repair.kind ?? "none") === "none" ? [] : ["quorate", "doctor", "--fix", ...target];
     const command = this.one.command === "fix" ? offer : (steps.at(-1)?.commands[0] ?? offer);
-    const [program, ...printed] = command[0] === "sudo" ? command.slice(1) : command;
+    const [program, ...printed] = withoutSudo(command);
     const isRunnable = program === "quorate";
     const asked = isRunnable
       ? steps.map((step) => step.text).join("\n")
@@ -144,10 +146,8 @@ export class Operator {
   async #consenting(args: readonly string[], cluster?: string): Promise<Ended> {
     this.hasRunRepair = true;
     this.acts.push(args.join(" ").replaceAll(/ --(ssh|kube|container|user|here) \S+/g, ""));
-    if (cluster !== undefined) return await this.#run([...args, "--yes", "--name", cluster]);
-    const ended = await this.#run([...args, "--yes"]);
-    const name = ended.code === 0 ? undefined : /--yes --name ([\w./-]*\w)/.exec(outputOf(ended))?.[1];
-    return name === undefined ? ended : await this.#run([...args, "--yes", "--name", name]);
+    const agreed = cluster === undefined ? withYes(args) : withName(args, cluster);
+    return await consenting((given) => this.#run(given), agreed);
   }
 
   #run(args: readonly string[]): Promise<Ended> {

@@ -1,13 +1,17 @@
 /** Does what doctor prints, and rule 5 about it. */
 import { existsSync } from "node:fs";
-import type { Diagnosis } from "../../src/engine/diagnosis/diagnosis.ts";
-import type { Ended } from "../cli/quorate.ts";
-import { followSteps, type Hands } from "../doctor/trials/operator.ts";
+import { userWith } from "../doctor/trials/operator.ts";
+import { followSteps, type User } from "../harness/advice/follow.ts";
+import type { Step } from "../harness/advice/steps.ts";
 import { keysOf } from "./acts.ts";
 import { nameOf } from "./case.ts";
 import { describeLook, keysInDatabase, look, patientMs, type Look } from "./judge.ts";
 import type { Breach } from "./rules.ts";
 import type { Site } from "./site.ts";
+
+interface Diagnosis {
+  readonly findings: readonly { readonly steps: readonly Step[] }[];
+}
 
 /** A repair may uncover the next fault. */
 const mostRounds = 2;
@@ -24,7 +28,7 @@ export async function judgeAdvice(site: Site, urls: readonly string[] | undefine
   for (let round = 0; round < mostRounds; round += 1) {
     const [finding] = (await askDoctor(site, urls)).findings;
     if (finding === undefined) break;
-    const followed = await followSteps(finding.steps, handsOn(site));
+    const followed = await followSteps(finding.steps, userOf(site));
     site.note(`operator: ${JSON.stringify(followed)}`);
     done.push(...followed.done);
     isFinished = followed.stuckAt === undefined;
@@ -60,17 +64,21 @@ async function askDoctor(site: Site, urls: readonly string[] | undefined): Promi
   return (JSON.parse(stdout) as { diagnosis: Diagnosis }).diagnosis;
 }
 
-function handsOn(site: Site): Hands {
+function userOf(site: Site): User {
   const members = site.members.map(nameOf);
-  return {
+  const user = userWith({
     members,
     run: ([program = "", ...args]) =>
       program === "quorate"
-        ? agreeing(site, args)
+        ? site.quorate(...args)
         : site.run(program === "etcdctl" ? site.program(program) : program, args),
     stop: (name) => site.kill([members.indexOf(name)]),
     start: (name) => site.start([members.indexOf(name)]),
     setFlag: (name, flag, value) => site.changeFlag(members.indexOf(name), flag, value),
+  });
+  return {
+    ...user,
+    givesName: ([verb]) => verb === "recover",
     async holds(condition) {
       if (/^(it is still wanted|no backup is newer|it does not run)$/.test(condition)) return true;
       if (!/^(the others have a quorum|that is impossible|they have no quorum)$/.test(condition)) return false;
@@ -78,11 +86,4 @@ function handsOn(site: Site): Hands {
       return serves === (condition === "the others have a quorum");
     },
   };
-}
-
-/** The operator agrees to a plan, and types the cluster's name where that is asked for. */
-async function agreeing(site: Site, args: readonly string[]): Promise<Ended> {
-  const ended = await site.quorate(...args);
-  if (!ended.stderr.includes("E_NOT_CONFIRMED")) return ended;
-  return site.quorate(...args, "--yes", ...(args[0] === "recover" ? ["--name", "trial"] : []));
 }

@@ -2,6 +2,7 @@
 import { copyFileSync, renameSync, truncateSync } from "node:fs";
 import { join } from "node:path";
 import { expect } from "vitest";
+import { commandsIn } from "../../harness/advice/commands.ts";
 import type { Finding } from "../../../src/engine/diagnosis/finding.ts";
 import { damageLog, databaseIn, losePages } from "./ending/damage.ts";
 import {
@@ -16,7 +17,7 @@ import {
   type Staged,
 } from "./ending/members.ts";
 import { runTrials } from "./run-trials.ts";
-import { commandsIn, localShell, runAdvice } from "./shell.ts";
+import { localShell, runAdvice } from "./shell.ts";
 import { fill, smallEtcd } from "./staging/filling.ts";
 import { acceptWrites, endpointsOf, logsOf, memberOf, mustCtl } from "./staging/plain-etcd.ts";
 import type { Scene, Setting } from "./trial.ts";

@@ -1,29 +1,19 @@
-/** A person who follows doctor's steps for plain etcd, word for word, and has no ideas of their own. */
-import type { Step } from "../../../src/base/errors/remedy.ts";
+/** The manual steps of doctor's advice for plain etcd, for a user who can stop members and change their flags. */
 import { setTimeout as sleep } from "node:timers/promises";
+import { wordsOf } from "../../harness/advice/commands.ts";
+import type { Printed } from "../../harness/advice/consent.ts";
+import type { User } from "../../harness/advice/follow.ts";
 
 export interface Hands {
   readonly members: readonly string[];
   /** By the address that doctor uses where it knows no name. */
   readonly addresses?: Readonly<Record<string, string>>;
-  run(
-    argv: readonly string[],
-  ): Promise<{ readonly code: number | null; readonly stdout: string; readonly stderr: string }>;
+  run(argv: readonly string[]): Promise<Printed>;
   stop(name: string): Promise<unknown>;
   /** Does nothing when it runs. */
   start(name: string): unknown;
   /** @param value undefined removes the flag */
   setFlag(name: string, flag: string, value: string | undefined): void;
-  /** Whether the condition of a step is true. It is asked once, when the first step with it has its turn. */
-  holds(condition: string): boolean | Promise<boolean>;
-}
-
-export interface Followed {
-  /** The steps that were done. */
-  readonly done: readonly string[];
-  /** The step that needs a person's own knowledge, or whose command has failed. */
-  readonly stuckAt?: string;
-  readonly error?: string;
 }
 
 /** etcd refuses to change the members for some seconds after one has connected, and to promote one that lags. */
@@ -31,34 +21,22 @@ const passing =
   /unhealthy cluster|not enough started members|in sync with leader|deadline exceeded|timed out|no leader|not supported for learner/;
 const mostTries = 20;
 
-export async function followSteps(steps: readonly Step[], hands: Hands): Promise<Followed> {
-  const done: string[] = [];
-  const truths = new Map<string, boolean>();
-  let printed = "";
-  for (const step of steps) {
-    if (step.if !== undefined && !truths.has(step.if)) truths.set(step.if, await hands.holds(step.if));
-    if (step.if !== undefined && truths.get(step.if) !== true) continue;
-    const commands = commandsOf(step, printed);
-    if (commands.length === 0 && !(await doWithHands(step.text, hands))) return { done, stuckAt: step.text };
-    for (const argv of commands) {
-      const { code, stdout, stderr } = await patiently(argv, hands);
-      if (code !== 0) return { done, stuckAt: step.text, error: `${stdout}${stderr}` };
-      printed += stdout;
-    }
-    done.push(step.text);
-  }
-  return { done };
-}
+export const userWith = (hands: Hands): User => ({
+  quorate: (args) => hands.run(["quorate", ...args]),
+  shell: (_host, command) => patiently(wordsOf(command), hands),
+  byHand: (text) => doWithHands(text, hands),
+  fillBlanks,
+});
 
 /** The only blank that the operator can fill is the ID which `member add` has printed. */
-function commandsOf({ text, commands }: Step, printed: string): readonly (readonly string[])[] {
+function fillBlanks(text: string, printed: string): string[][] | undefined {
   const promote = /`(etcdctl member promote ID [^`']*)`/.exec(text)?.[1];
   const id = [...printed.matchAll(/Member +(\w+) added/g)].at(-1)?.[1];
-  if (promote === undefined || id === undefined || promote.includes("URL")) return commands;
-  return [promote.split(" ").map((word) => (word === "ID" ? id : word))];
+  if (promote === undefined || id === undefined || promote.includes("URL")) return undefined;
+  return [wordsOf(promote).map((word) => (word === "ID" ? id : word))];
 }
 
-async function patiently(argv: readonly string[], hands: Hands): ReturnType<Hands["run"]> {
+async function patiently(argv: readonly string[], hands: Hands): Promise<Printed> {
   for (let tries = 1; ; tries += 1) {
     const ended = await hands.run(argv);
     if (ended.code === 0 || argv[0] !== "etcdctl" || !passing.test(ended.stderr) || tries === mostTries) return ended;

@@ -1,6 +1,8 @@
 /** The shell of an operator, in which advised commands run as they were printed. */
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { commandsIn } from "../../harness/advice/commands.ts";
+import { consenting } from "../../harness/advice/consent.ts";
 import { execute, type Ended } from "../../lab/execute.ts";
 import { project } from "../../lab/folders.ts";
 import type { Operator } from "../../lab/operator.ts";
@@ -35,17 +37,12 @@ function pathFor(folder: string, version: string): string {
 
 export const quoted = (word: string): string => `'${word.replaceAll("'", `'\\''`)}'`;
 
-/** The commands between backticks that an operator's shell can run. */
-export const commandsIn = (advice: string): string[] =>
-  [...advice.matchAll(/`((?:quorate|etcdctl|etcdutl) [^`]+)`/g)].map(([, command = ""]) => command);
-
-/** Runs each of them, and agrees where quorate would ask. @throws Error when there is none, or one fails */
+/** Runs every command of the advice as it is printed, and agrees. @throws Error when there is none, or one fails */
 export async function runAdvice(shell: Shell, advice: string): Promise<void> {
   const commands = commandsIn(advice);
   if (commands.length === 0) throw new Error(`no command to run in: ${advice}`);
   for (const command of commands) {
-    let ended = await shell(command);
-    if (ended.code !== 0 && ended.stderr.includes("E_NOT_CONFIRMED")) ended = await shell(`${command} --yes`);
+    const ended = await consenting((flags) => shell([command, ...flags].join(" ")), [], { givesName: false });
     if (ended.code !== 0) throw new Error(`${command}: exit ${ended.code}\n${ended.stdout}\n${ended.stderr}`);
   }
 }

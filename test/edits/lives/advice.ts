@@ -1,5 +1,6 @@
 /** Reads quorate's advice as a person who can look at the hosts that it names, and at no other. Pure. */
-import { reportsIn, textOf, type AdvisedStep, type Answer, type Report } from "./answer.ts";
+import { holds, stepsOf, stepsThatApply, type Conditions } from "../../harness/advice/steps.ts";
+import { mentions, reportsIn, textOf, weightyReports, type Answer, type Report } from "./answer.ts";
 import type { Sickness } from "./sickness.ts";
 
 /** A sick host, with the words by which a report may name it. */
@@ -45,58 +46,13 @@ const bringsBack = /\b(bring|switch|start)\b.*\b(back|on|host)\b|\bhost\b.*\b(is
 /** Commands that only show something. After them, the operator asks doctor. */
 const looks = new Set(["status", "logs", "log", "doctor", "health", "plan", "explain", "advise"]);
 
-const mentions = (text: string, name: string): boolean =>
-  new RegExp(`(?<![\\w.-])${name.replaceAll(".", "\\.")}(?![\\w-])`).test(text);
-
-function commandsIn(text: string): string[][] {
-  return [...text.matchAll(/`(quorate [^`]+)`/g)].map(([, command = ""]) => command.split(" "));
-}
-
-/** Such steps only separate a correction from the repetition of the run. */
-const onlyRepeat = (steps: readonly AdvisedStep[]): boolean =>
-  steps.length > 1 &&
-  steps.some(({ text }) => /\bsame command\b/.test(text)) &&
-  steps.every((step) => step.if === undefined && step.commands.length === 0);
-
-/** A report without steps has its advice as prose, in which a sentence may begin with its condition. */
-function stepsOf({ steps, next = "" }: Report): readonly AdvisedStep[] {
-  if (steps !== undefined && steps.length > 0 && !onlyRepeat(steps)) return steps;
-  const sentences = next.split(/(?<=[.;])\s+/).filter(Boolean);
-  return sentences.map((sentence) => {
-    const [, condition, text = sentence] = /^(?:or,? )?if (.+?)[,:] (.*)$/i.exec(sentence) ?? [];
-    const step = { text, commands: commandsIn(text), ...(condition === undefined ? {} : { if: condition }) };
-    return /^otherwise\b/i.test(sentence) ? { ...step, otherwise: true } : step;
-  });
-}
-
-/** The first pattern that matches decides. Every other condition is false, such as "a disk is not mounted". */
-function holds(condition: string, isLost: boolean): boolean {
-  const known: readonly (readonly [RegExp, boolean])[] = [
-    [/\bnot (gone|lost)\b|\bcan (come|be brought) back\b/, !isLost],
-    [/\b(data|it) is (gone|lost)\b|data is right\b|^quorate (issues|has created)/, true],
-    [/\bgone\b|for good|destroyed|will (not|never) (return|come back)|\blost\b|cannot be (mended|repaired)/, isLost],
-    [/^that is impossible$/, true],
-    [/^it is still wanted$|^it does not run$|^the host is rebooting\b/, true],
-  ];
-  return known.find(([pattern]) => pattern.test(condition))?.[1] ?? false;
-}
-
-/** Of several ways, the operator takes the first one. */
-function stepsToTake(report: Report, isLost: boolean): AdvisedStep[] {
-  const taken: AdvisedStep[] = [];
-  for (const step of stepsOf(report)) {
-    const isOtherWay = step.otherwise === true ? taken.at(-1)?.if !== undefined : /^or\b/.test(step.text);
-    if (step.if === undefined ? !isOtherWay : holds(step.if, isLost)) taken.push(step);
-  }
-  return taken;
-}
-
-/** A warning asks for nothing while something worse is reported. */
-function weightyReports({ documents }: Answer): Report[] {
-  const all = documents.flatMap(reportsIn);
-  const weighty = all.filter(({ severity, code }) => severity !== "warn" || code === "E_CA_WAITS");
-  return weighty.length > 0 ? weighty : all;
-}
+const conditionsOf = (isLost: boolean): Conditions => [
+  [/\bnot (gone|lost)\b|\bcan (come|be brought) back\b/, !isLost],
+  [/\b(data|it) is (gone|lost)\b|data is right\b|^quorate (issues|has created)/, true],
+  [/\bgone\b|for good|destroyed|will (not|never) (return|come back)|\blost\b|cannot be (mended|repaired)/, isLost],
+  [/^that is impossible$/, true],
+  [/^it is still wanted$|^it does not run$|^the host is rebooting\b/, true],
+];
 
 /** @param clients the names of all clients that may need a certificate */
 export function adviceIn<Named extends Patient>(
@@ -124,7 +80,7 @@ export function adviceIn<Named extends Patient>(
       commands.push(["up"]);
       continue;
     }
-    for (const step of stepsToTake(report, isLost)) {
+    for (const step of stepsThatApply(stepsOf(report), (condition) => holds(condition, conditionsOf(isLost)))) {
       const ofQuorate = step.commands.filter(([program]) => program === "quorate").map((words) => words.slice(1));
       const [change] = ofQuorate.filter(([verb = ""]) => !looks.has(verb));
       // The operator consents to every plan, and so has no use for a dry run.

@@ -5,17 +5,11 @@ import { appendFileSync } from "node:fs";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { setTimeout as pause } from "node:timers/promises";
+import type { Advised } from "../../harness/advice/steps.ts";
 import type { Transcript } from "../../repairs/transcript.ts";
 
-export interface AdvisedStep {
-  readonly text: string;
-  readonly commands: readonly (readonly string[])[];
-  readonly if?: string;
-  readonly otherwise?: true;
-}
-
 /** A problem of a plan, a failure, a deviation at the end of a run, or a finding of doctor. */
-export interface Report {
+export interface Report extends Advised {
   readonly code?: string;
   readonly id?: string;
   readonly severity?: "refuse" | "degraded" | "warn";
@@ -25,8 +19,6 @@ export interface Report {
   readonly what?: string;
   readonly expected?: string;
   readonly found?: string;
-  readonly next?: string;
-  readonly steps?: readonly AdvisedStep[];
 }
 
 interface Plan {
@@ -74,6 +66,16 @@ export function reportsIn(document: Document): Report[] {
     ...ofDoctor,
   ];
 }
+
+/** A warning asks for nothing, and refuses nobody, while something worse is reported. */
+export function weightyReports({ documents }: Answer): Report[] {
+  const all = documents.flatMap(reportsIn);
+  const weighty = all.filter(({ severity, code }) => severity !== "warn" || code === "E_CA_WAITS");
+  return weighty.length > 0 ? weighty : all;
+}
+
+export const mentions = (text: string, name: string): boolean =>
+  new RegExp(`(?<![\\w.-])${RegExp.escape(name)}(?![\\w-])`).test(text);
 
 export const hasRun = ({ documents }: Answer): boolean => documents.some(({ type }) => type === "run-started");
 

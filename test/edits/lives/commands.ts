@@ -1,8 +1,9 @@
 /** Runs one command of quorate, lets a fault meet it, and judges what it has done to the cluster and its clients. */
+import { withName, withYes } from "../../harness/advice/consent.ts";
 import type { Transcript } from "../../repairs/transcript.ts";
 import { answerOf, hasRun, reasonOf, reportsIn, textOf, type Answer, type Document } from "./answer.ts";
 import type { Clients } from "./clients.ts";
-import type { Member } from "./cluster-file.ts";
+import { clusterName, type Member } from "./cluster-file.ts";
 import type { Judge } from "./judge.ts";
 import type { Ledger, Span } from "./ledger.ts";
 import type { Fault } from "./life.ts";
@@ -40,6 +41,10 @@ export const electionSeconds = 10;
 const unasked = new Set(["backup", "issue", "doctor"]);
 
 export const verbOf = ([first = "", second = ""]: readonly string[]): string => (first === "certs" ? second : first);
+
+/** A life has each command once, so the cluster's name is typed before quorate asks for it. */
+export const withConsent = (words: readonly string[]): readonly string[] =>
+  ["recover", "rebuild"].includes(verbOf(words)) ? withName(words, clusterName) : words;
 
 export const isUndoOfRestore = (words: readonly string[]): boolean =>
   words[0] === "restore" && words.includes("--undo");
@@ -97,9 +102,9 @@ export class Commands {
 
   async #execute(words: readonly string[], desk: Desk, blow: Blow | undefined): Promise<Answer> {
     const { site, hosts, transcript } = this.scene;
-    const consent = unasked.has(verbOf(words)) || words.includes("--yes") ? [] : ["--yes"];
+    const agreed = unasked.has(verbOf(words)) ? words : withYes(words);
     transcript.note(`${desk}$ quorate ${words.join(" ")}`);
-    const child = site.startQuorate([...words, ...consent, "--json"], desk);
+    const child = site.startQuorate([...agreed, "--json"], desk);
     let [stepsLeft, isOverdue] = [Infinity, false];
     let striking: Promise<void> | undefined;
     const limit = setTimeout(() => (isOverdue = child.kill("SIGKILL")), limitSeconds * 1000);

@@ -2,8 +2,15 @@
 import { adviceIn, type Patient } from "./advice.ts";
 import { reasonOf, type Answer } from "./answer.ts";
 import { application } from "./clients.ts";
-import { clusterName } from "./cluster-file.ts";
-import { electionSeconds, isUndoOfRestore, verbOf, type Blow, type Commands, type Scene } from "./commands.ts";
+import {
+  electionSeconds,
+  isUndoOfRestore,
+  verbOf,
+  withConsent,
+  type Blow,
+  type Commands,
+  type Scene,
+} from "./commands.ts";
 import { seats } from "./life.ts";
 import type { Sickness } from "./sickness.ts";
 import { complain, Complaint } from "./verdicts.ts";
@@ -158,9 +165,7 @@ export class Operator {
 
   async #run(words: readonly string[], blow?: Blow): Promise<Answer> {
     const verb = verbOf(words);
-    // To type the cluster's name is a part of the consent.
-    const asksForName = (verb === "recover" || verb === "rebuild") && !words.includes("--name");
-    const answer = await this.commands.run(asksForName ? [...words, "--name", clusterName] : words, { blow });
+    const answer = await this.commands.run(withConsent(words), { blow });
     // What a repair leaves for `up` is no reason to repeat the repair.
     const isRepaired = answer.documents.some(({ type }) => type === "rest-of-repair");
     if ((answer.code === 0 || isRepaired) && !isUndoOfRestore(words)) this.#succeeded.add(verb);

@@ -1,5 +1,5 @@
 /** Decides whether a command that has not succeeded had a reason, and has named it. Pure. */
-import { reportsIn, textOf, type Answer, type Report } from "../lives/answer.ts";
+import { mentions, reportsIn, textOf, weightyReports, type Answer, type Report } from "../lives/answer.ts";
 
 /** What was true of the machine and the cluster while the command ran. */
 export interface Circumstances {
@@ -28,21 +28,12 @@ const blamesQuorum = /E_NO_QUORUM|cluster-down|\b(no|lost( its| the)?) quorum\b|
 
 export const allReports = ({ documents }: Answer): Report[] => documents.flatMap(reportsIn);
 
-/** A warning refuses nobody. */
-function obstaclesIn(answer: Answer): Report[] {
-  const weighty = allReports(answer).filter(({ severity, code }) => severity !== "warn" || code === "E_CA_WAITS");
-  return weighty.length > 0 ? weighty : allReports(answer);
-}
-
-export const wordsOf = (answer: Answer): string => obstaclesIn(answer).map(textOf).join("; ");
-
-export const mentions = (text: string, name: string): boolean =>
-  new RegExp(`(?<![\\w.-])${name.replaceAll(".", "\\.")}(?![\\w-])`).test(text);
+export const wordsOf = (answer: Answer): string => weightyReports(answer).map(textOf).join("; ");
 
 /** @returns nothing if the answer names no reason that is true */
 export function reasonFor(answer: Answer, facts: Circumstances): Reason | undefined {
   const text = wordsOf(answer);
-  const has = (code: string): boolean => obstaclesIn(answer).some((report) => report.code === code);
+  const has = (code: string): boolean => weightyReports(answer).some((report) => report.code === code);
   if (facts.isRevoked && namesRevocation.test(text)) return "revoked";
   // With E_CHANGED, the other run has held the lock between this one's plan and its start.
   if (facts.meetsOtherRun && (has("E_LOCKED") || has("E_CHANGED"))) return "locked";
@@ -60,7 +51,7 @@ export function flawsOf(answer: Answer, reason: Reason, changer: readonly string
   const hasBegun = answer.documents.some(({ type }) => type === "step-started");
   if (reason === "no key" && hasBegun) flaws.push("is refused for the CA's key only after its first step");
   if (reason !== "old CA") return flaws;
-  const told = obstaclesIn(answer)
+  const told = weightyReports(answer)
     .map((report) => `${textOf(report)} ${report.next}`)
     .join(" ");
   if (!told.includes("E_TRUST_REPLACED")) flaws.push("does not report the new CA as E_TRUST_REPLACED");

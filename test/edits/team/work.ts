@@ -1,14 +1,14 @@
 /** Runs a job on a machine, judges each refusal, and does what the refusal asks for until the job is done. */
+import { withYes } from "../../harness/advice/consent.ts";
 import { adviceIn } from "../lives/advice.ts";
-import { hasRun, textOf, type Answer, type Document } from "../lives/answer.ts";
+import { hasRun, mentions, textOf, type Answer, type Document } from "../lives/answer.ts";
 import { application } from "../lives/clients.ts";
-import { clusterName } from "../lives/cluster-file.ts";
-import { electionSeconds, restoredSpan, verbOf } from "../lives/commands.ts";
+import { electionSeconds, restoredSpan, withConsent } from "../lives/commands.ts";
 import { Complaint } from "../lives/verdicts.ts";
 import { auditCertificates } from "./audit.ts";
 import { exportJob, issueJob, upJob, type Job } from "./jobs.ts";
 import { shown, type Machine } from "./machine.ts";
-import { allReports, flawsOf, mentions, reasonFor, wordsOf, type Circumstances, type Reason } from "./refusals.ts";
+import { allReports, flawsOf, reasonFor, wordsOf, type Circumstances, type Reason } from "./refusals.ts";
 import type { Team } from "./team.ts";
 
 export interface Assignment {
@@ -210,7 +210,5 @@ function advisedJob(answer: Answer): Job | undefined {
   const failures = answer.documents.flatMap(({ failure }) => (failure === undefined ? [] : [{ failure }]));
   const [words] = adviceIn(failures.length > 0 ? { ...answer, documents: failures } : answer, [], []).commands;
   if (words === undefined) return undefined;
-  const name =
-    ["recover", "rebuild"].includes(verbOf(words)) && !words.includes("--name") ? ["--name", clusterName] : [];
-  return { ...upJob(), words: [...words.filter((word) => word !== "--yes"), ...name, "--yes"] };
+  return { ...upJob(), words: withYes(withConsent(words)) };
 }

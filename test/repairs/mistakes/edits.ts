@@ -1,11 +1,9 @@
 /** Makes exactly the edits that doctor prints, from its words alone. Pure. */
+import { unquoted, wordPattern } from "../../harness/advice/commands.ts";
 import type { Files } from "./spoil.ts";
 
-/** A word as a shell would read it. */
-const word = String.raw`((?:'[^']*'|\\'|[^\s'])+)`;
+const word = `(${wordPattern})`;
 const line = String.raw`line (\d+) of (\S+?)`;
-
-const unquoted = (text: string): string => text.replaceAll(/'([^']*)'|\\(')/g, "$1$2");
 
 function once(text: string, old: string, by: string): string[] {
   const parts = text.split(old);

@@ -2,9 +2,8 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { isDeepStrictEqual } from "node:util";
+import { followSteps, type User } from "../../harness/advice/follow.ts";
 import type { Verdict } from "../../lab/generator.ts";
-import { quoted } from "../../lab/place.ts";
-import type { AdvisedStep } from "../advice.ts";
 import { Operator } from "../operator.ts";
 import type { Transcript } from "../transcript.ts";
 import type { Cluster, Clusters } from "./cluster.ts";
@@ -68,11 +67,9 @@ async function mend(
     const { answer, ended } = await operator.examine(site.shell.target());
     const [finding] = answer?.diagnosis.findings ?? [];
     if (finding === undefined) return `doctor advises nothing: ${answer?.diagnosis.summary ?? ended.stderr.trim()}`;
-    const steps = finding.steps.filter((step) => step.if === undefined || step.if === "that change was not meant");
-    for (const step of steps) {
-      const complaint = await follow(step, cluster, member, transcript);
-      if (complaint !== undefined) return complaint;
-    }
+    const { done, stuckAt } = await followSteps(finding.steps, editor(cluster, member));
+    for (const text of done) transcript.note(`step: ${text}`);
+    if (stuckAt !== undefined) return `the step is no exact edit: ${stuckAt}`;
     if (await cluster.becomesWhole(member, 20_000)) {
       acts.push(`whole after round ${round}`);
       return undefined;
@@ -85,20 +82,21 @@ async function mend(
 }
 
 /** Its data is sound, so a repair of quorate's is no answer, and neither is a step that needs a guess. */
-async function follow(
-  step: AdvisedStep,
-  cluster: Cluster,
-  member: string,
-  transcript: Transcript,
-): Promise<string | undefined> {
-  transcript.note(`step: ${step.text}`);
-  const edited = afterStep(cluster.filesOf(member), step.text);
-  if (edited !== undefined) {
-    cluster.write(member, edited);
-    return undefined;
-  }
-  const [command = []] = step.commands.map((words) => (words[0] === "sudo" ? words.slice(1) : words));
-  const isOfUnit = command[0] === "systemctl" && ["daemon-reload", "start", "restart"].includes(command[1] ?? "");
-  if (isOfUnit) await cluster.hostOf(member).exec(`timeout 30 ${quoted(command)}`);
-  return isOfUnit || step.text === "run doctor again" ? undefined : `the step is no exact edit: ${step.text}`;
+function editor(cluster: Cluster, member: string): User {
+  const ended = (code: number) => ({ code, stdout: "", stderr: "" });
+  return {
+    holds: (condition) => condition === "that change was not meant",
+    quorate: async () => ended(1),
+    async shell(_host, command) {
+      if (!/^systemctl (daemon-reload|start|restart)( |$)/.test(command)) return ended(1);
+      // A start fails while a second mistake is left, which the next round finds.
+      await cluster.hostOf(member).exec(`timeout 30 ${command}`);
+      return ended(0);
+    },
+    byHand(text) {
+      const edited = afterStep(cluster.filesOf(member), text);
+      if (edited !== undefined) cluster.write(member, edited);
+      return edited !== undefined || text === "run doctor again";
+    },
+  };
 }

@@ -4,12 +4,13 @@ import { once } from "node:events";
 import { closeSync, copyFileSync, openSync, readFileSync, renameSync } from "node:fs";
 import { join } from "node:path";
 import { expect } from "vitest";
+import { followSteps } from "../../../harness/advice/follow.ts";
 import type { Finding } from "../../../../src/engine/diagnosis/finding.ts";
 import { until } from "../../../lab/execute.ts";
 import { etcdFolder } from "../../../support/etcd-binaries.ts";
 import type { RealEtcd } from "../../../support/real-etcd.ts";
 import type { RealMember } from "../../../support/real-member.ts";
-import { followSteps } from "../operator.ts";
+import { userWith } from "../operator.ts";
 import { localShell, quoted, type Shell } from "../shell.ts";
 import { acceptWrites, memberOf, mustCtl, plainEtcd, untilLogged } from "../staging/plain-etcd.ts";
 import type { Line, Scene, Setting } from "../trial.ts";
@@ -102,7 +103,7 @@ export async function follow(
   following: Following = {},
 ): Promise<void> {
   const flags = new Map(etcd.members.map(({ name }) => [name, new Map<string, string>()]));
-  const { stuckAt, error } = await followSteps(steps, {
+  const user = userWith({
     members: [...flags.keys()],
     addresses: Object.fromEntries(etcd.members.map(({ name, clientUrl }) => [new URL(clientUrl).host, name])),
     run: (argv) => shell(argv.map(quoted).join(" ")),
@@ -116,7 +117,11 @@ export async function follow(
       if (value === undefined) flags.get(name)?.delete(flag);
       else flags.get(name)?.set(flag, value);
     },
+  });
+  const { stuckAt, error } = await followSteps(steps, {
+    ...user,
     holds: (condition) => following.holds?.test(condition) ?? false,
+    givesName: () => false,
   });
   if (stuckAt !== undefined && following.until?.test(stuckAt) !== true)
     throw new Error(`the operator is stuck at: ${stuckAt}\n${error ?? ""}`);

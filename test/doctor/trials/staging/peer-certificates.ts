@@ -3,6 +3,7 @@ import { execFileSync } from "node:child_process";
 import { copyFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
+import { commandsIn } from "../../../harness/advice/commands.ts";
 import type { RealEtcd } from "../../../support/real-etcd.ts";
 import type { PemPair, TestAuthority } from "../../../support/test-certificates.ts";
 import { localShell } from "../shell.ts";
@@ -69,7 +70,7 @@ export async function withPeerCertificate(
 export async function runOpenssl({ etcd, authority, sound }: TlsCluster, advice: string, pair = sound): Promise<void> {
   const blanks = `CERT_FILE=${pair.certFile} KEY_FILE=${pair.keyFile} CA_FILE=${authority.caFile} CA_KEY=test-ca.key`;
   const shell = localShell(etcd.folder, etcd.version);
-  for (const [, command = ""] of advice.matchAll(/`(openssl [^`]+)`/g)) {
+  for (const command of commandsIn(advice, ["openssl"])) {
     const { code, stdout, stderr } = await shell(`${blanks}; ${command.replaceAll(/ ([A-Z]+_[A-Z]+)/g, " $$$1")}`);
     if (code !== 0) throw new Error(`${command}: ${stderr}`);
     if (!command.endsWith("subjectAltName")) continue;
