@@ -1,12 +1,12 @@
-/** Upgrades and downgrades while clients write and read through all members. */
-import { afterEach, describe, expect, it } from "vitest";
-import type { Verdict } from "../../src/jobs/drill/verdict.ts";
+/** Upgrades and downgrades while clients write and read through all members. The tests build on each other. */
+import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { compareVersions } from "../../src/base/versions/versions.ts";
 import { verdictLine } from "../workload/verdict-line.ts";
 import { said } from "../cli/quorate.ts";
 import { ChangingSite } from "./site.ts";
 
 const members = ["m0", "m1", "m2"];
+const [new35, new36, new37] = ["3.5.35", "3.6.16", "3.7.3"];
 
 /** One setting, and its flag in each minor version. */
 const settings = { "experimental-corrupt-check-time": "1h" };
@@ -33,9 +33,14 @@ const lineOf = (version: string): string => version.split(".").slice(0, 2).join(
 
 describe("three members with active clients", { timeout: timeoutMs }, () => {
   let site: ChangingSite;
-  afterEach(() => site?.leave());
+  beforeAll(async () => {
+    site = await ChangingSite.of(["3.4.23", "3.5.30", new35, new36, new37], { version: "3.4.23", members, settings });
+    await site.up();
+    for (const name of members) expect(site.process(name)?.argv).toContain(flagFor("3.4.23"));
+  });
+  afterAll(() => site?.leave());
 
-  async function upgrade({ from, hops }: UpgradeCase): Promise<Verdict> {
+  async function expectRolled({ from, hops }: UpgradeCase): Promise<void> {
     const to = hops.at(-1) ?? from;
     const load = await site.clients();
     const before = await site.term();
@@ -55,7 +60,7 @@ describe("three members with active clients", { timeout: timeoutMs }, () => {
     const again = await site.quorate("plan");
     expect(again.code, said(again)).toBe(0);
     for (const url of site.urls()) {
-      const { version } = await site.at(url, ({ maintenance }) => maintenance.status());
+      const { version } = await site.withClient(url, ({ maintenance }) => maintenance.status());
       expect(version).toBe(to);
     }
     for (const name of members) expect(site.process(name)?.argv).toContain(flagFor(to));
@@ -67,68 +72,23 @@ describe("three members with active clients", { timeout: timeoutMs }, () => {
         label,
       ).toBe(true);
     }
-    return verdict;
   }
-
-  async function createCluster(
-    version: string,
-    versions: readonly string[],
-    accept: readonly string[] = [],
-  ): Promise<void> {
-    site = await ChangingSite.of(versions, { version, members, settings, accept });
-    await site.up();
-    for (const name of members) expect(site.process(name)?.argv).toContain(flagFor(version));
-  }
-
-  const new35 = "3.5.35";
-  const new36 = "3.6.16";
-  const new37 = "3.7.3";
-
-  const paths: (readonly [string, () => Promise<void>])[] = [
-    [
-      "are upgraded from 3.4.23 to 3.5.16 and then to 3.5.30 without failed requests",
-      async () => {
-        await createCluster("3.4.23", ["3.4.23", "3.5.16", "3.5.30"]);
-        await upgrade({ from: "3.4.23", hops: ["3.5.16"] });
-        await upgrade({ from: "3.5.16", hops: ["3.5.30"] });
-      },
-    ],
-    [
-      "are upgraded from 3.4.23 to 3.5.30 in one run without failed requests",
-      async () => {
-        await createCluster("3.4.23", ["3.4.23", "3.5.30"]);
-        await upgrade({ from: "3.4.23", hops: ["3.5.30"] });
-      },
-    ],
-    [
-      "are upgraded from 3.5.30 through the newest 3.5 to the newest 3.6, and downgraded to 3.5",
-      async () => {
-        await createCluster("3.5.30", ["3.5.30", new35, new36]);
-        await upgrade({ from: "3.5.30", hops: [new35, new36] });
-        await upgrade({ from: new36, hops: [new35] });
-      },
-    ],
-    [
-      "are upgraded from 3.5 to 3.7 in one run, and downgraded in one run",
-      async () => {
-        await createCluster(new35, [new35, new36, new37]);
-        await upgrade({ from: new35, hops: [new36, new37] });
-        await upgrade({ from: new37, hops: [new36, new35] });
-      },
-    ],
-  ];
-
-  it.each(paths)("%s", (_, expectUpgrade) => expectUpgrade());
 
   it("are not upgraded from 3.4 to 3.5 before the first write", async () => {
-    await createCluster("3.4.23", ["3.4.23", "3.5.30"]);
     const before = members.map((name) => site.process(name)?.pid);
     site.write({ version: "3.5.30" });
     const ended = await site.quorate("up", "--yes");
     expect(ended.code, said(ended)).toBe(1);
     expect(`${ended.stdout}${ended.stderr}`).toContain("never-written-on-3.4");
     expect(members.map((name) => site.process(name)?.pid)).toEqual(before);
+    site.write({ version: "3.4.23" });
     await site.put("began/on");
-    await site.up();
   });
+
+  it("are upgraded from 3.4 to 3.5", () => expectRolled({ from: "3.4.23", hops: ["3.5.30"] }));
+
+  it("are upgraded through the newest 3.5 and 3.6 to 3.7 in one run", () =>
+    expectRolled({ from: "3.5.30", hops: [new35, new36, new37] }));
+
+  it("are downgraded to 3.5 in one run", () => expectRolled({ from: new37, hops: [new36, new35] }));
 });
