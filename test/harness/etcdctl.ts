@@ -26,7 +26,7 @@ export async function insist(
   for (;;) {
     const { code, stdout, stderr } = await place.etcdctl(member, args);
     if (code === 0) return stdout;
-    if (Date.now() > end) throw new Error(`etcdctl ${args.join(" ")} keeps failing on ${member}\n${stderr}`);
+    if (Date.now() >= end) throw new Error(`etcdctl ${args.join(" ")} keeps failing on ${member}\n${stderr}`);
     await pause(500);
   }
 }
@@ -44,13 +44,17 @@ export async function putKeys(place: WithEtcdctl, through: string, prefix: strin
   return Object.fromEntries(pairs);
 }
 
-/** Every key and value that the member has, except the filler of NOSPACE. The read needs a quorum. */
+/** The filler of NOSPACE, and what Kubernetes writes by itself. */
+const isForeign = (key: string): boolean =>
+  [fillerKey, "compact_rev_key"].includes(key) || key.startsWith("/registry/");
+
+/** Every key and value that a test has written, as the member has them. The read needs a quorum. */
 export async function keysOf(place: WithEtcdctl, member: string, patienceMs = limitMs): Promise<Keys> {
   const answer = await insist(place, member, ["get", "", "--from-key", "--write-out=json"], patienceMs);
   const { kvs = [] } = JSON.parse(answer) as { kvs?: { key: string; value?: string }[] };
   const decoded = (text = ""): string => Buffer.from(text, "base64").toString();
   const pairs = kvs.map(({ key, value }) => [decoded(key), decoded(value)] as const);
-  return Object.fromEntries(pairs.filter(([key]) => key !== fillerKey));
+  return Object.fromEntries(pairs.filter(([key]) => !isForeign(key)));
 }
 
 /** Sorted by name. */

@@ -1,6 +1,6 @@
 /** The faults, each staged in one way for every place. */
 import { harm } from "./harms.ts";
-import type { FaultPlace, WithEtcdctl } from "./place.ts";
+import type { WithEtcdctl, WithFiles, WithStop } from "./place.ts";
 
 export const fillerKey = "/filler";
 const fillMs = 600_000;
@@ -25,40 +25,38 @@ export async function fillQuota(write: (index: number) => Promise<unknown>): Pro
   throw new Error(`the quota was not reached in ${fillMs} ms`);
 }
 
-export interface Fault {
+export interface Fault<Place> {
   /** doctor must name one of these findings. */
   readonly causes: readonly string[];
   /** @param members the ones that it hits; none of them leads */
-  stage(place: FaultPlace, members: readonly string[]): Promise<void>;
+  readonly stage: (place: Place, members: readonly string[]) => Promise<void>;
 }
 
 export const faults = {
   "a stopped member": {
     causes: ["stopped-by-signal", "not-running"],
-    stage: (place, members) => place.stop(members),
+    stage: (place: WithStop, members) => place.stop(members),
   },
   "a damaged WAL": {
     causes: ["damaged-log"],
-    stage: (place, members) => harm(place, "WAL damaged", members),
+    stage: (place: WithFiles, members) => harm(place, "WAL damaged", members),
   },
   "an emptied directory": {
     // With `initial-cluster-state=existing` the member starts, and panics at the leader's first message.
     causes: ["data-missing", "lost-entries"],
-    stage: (place, members) => harm(place, "emptied", members),
+    stage: (place: WithFiles, members) => harm(place, "emptied", members),
   },
   "a damaged database": {
     causes: ["damaged-database"],
-    stage: (place, members) => harm(place, "database overwritten", members),
+    stage: (place: WithFiles, members) => harm(place, "database overwritten", members),
   },
   "a lost quorum": {
     causes: ["quorum-lost", "damaged-database", "damaged-log"],
-    stage: (place, members) => harm(place, "destroyed", members),
+    stage: (place: WithFiles, members) => harm(place, "destroyed", members),
   },
   NOSPACE: {
     causes: ["no-compaction", "rewritten-keys"],
     stage: (place: WithEtcdctl, [through = ""]) =>
       fillQuota(() => place.etcdctl(through, ["put", fillerKey], "x".repeat(300_000))),
   },
-} satisfies Record<string, Fault>;
-
-export type FaultName = keyof typeof faults;
+} satisfies Record<string, Fault<never>>;

@@ -1,4 +1,5 @@
-/** What the catalogue needs of a place where etcd runs. A fault or a check asks only for the part that it uses. */
+/** What the harness needs of a place where etcd runs. A fault or a check asks only for the part that it uses. */
+import type { ExecuteOptions } from "../lab/execute.ts";
 
 export interface Answer {
   readonly code: number;
@@ -20,19 +21,35 @@ export interface WithEtcdctl {
   etcdctl(member: string, args: readonly string[], input?: string): Promise<Answer>;
 }
 
-export interface FaultPlace extends WithFiles, WithEtcdctl {
+export interface WithStop {
   /** Stops them as their owner does, so that they stay stopped. */
   stop(members: readonly string[]): Promise<void>;
 }
 
-/** A place that somebody else has set up. */
-export interface OwnedPlace extends FaultPlace {
-  /** A digest or a description of each thing that the owner has written, by its host and name. */
-  ownersFiles(): Promise<Readonly<Record<string, string>>>;
+export interface WithSettings {
   /** Sets one of etcd's flags where the owner keeps them, and restarts every member as the owner does. */
   editAndRestart(flag: string, value: string): Promise<void>;
-  /** Every file on the hosts and with the operator that could be a cluster file. */
-  clusterFiles(): Promise<readonly string[]>;
-  /** The CA's key and copies of etcd, if quorate could find them beside the members' own. */
-  aidsAtHand(): Promise<readonly string[]>;
 }
+
+/** Where somebody types quorate's commands. */
+export interface Terminal {
+  /** The flags that name the cluster there. */
+  readonly words: readonly string[];
+  /** Runs quorate with exactly these arguments. */
+  quorate(args: readonly string[], options?: ExecuteOptions): Promise<Answer>;
+}
+
+/** A running cluster in one kind of place, with its operator's terminal. `drivers` has one for each kind. */
+export interface Driver extends WithFiles, WithEtcdctl, Terminal {
+  /** Root's, if it has one. quorate must never print it. */
+  readonly password?: string | undefined;
+  /** One line for each thing that a repair must leave as it is, and for each that it must not leave behind. */
+  objects(): Promise<readonly string[]>;
+  /** The end of the members' output, for the report of a failure. */
+  lastOutput?(): Promise<string>;
+  /** Removes the cluster with its data. */
+  remove(): Promise<void>;
+}
+
+/** The exit code and the output, for the message of a failed assertion. */
+export const said = ({ code, stdout, stderr }: Answer): string => `exit ${code}\n${stdout}\n${stderr}`;

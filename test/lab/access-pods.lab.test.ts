@@ -1,8 +1,9 @@
 /** The helper pods of one command, on a real node. */
 import { join } from "node:path";
-import { afterAll, expect, test } from "vitest";
+import { afterAll, expect } from "vitest";
 import { needClients } from "../recovery/real-clients.ts";
-import { said, Scene } from "./anywhere.ts";
+import { testOn } from "../harness/fixture.ts";
+import { said } from "../harness/place.ts";
 import { createPodsLab, type PodPlace } from "./by-pods.ts";
 import { project } from "./folders.ts";
 
@@ -10,38 +11,31 @@ needClients();
 const site = await createPodsLab();
 afterAll(() => site.destroy());
 
-let pods: PodPlace;
-const scene = new Scene(
-  async () => (pods = await site.statefulSet("bank", { nonRoot: true, localVolumes: true })),
-  () => "etcd",
-);
+const test = testOn(() => site.statefulSet("bank", { nonRoot: true, localVolumes: true }));
 
-test("`doctor --fix` on a lost quorum creates each helper pod once", async () => {
-  const { place } = scene;
+test("`doctor --fix` on a lost quorum creates each helper pod once", async ({ cluster, place }) => {
   await place.loseQuorum();
-  const before = await startedHelpers();
-  const ended = await scene.fixWithLoss();
-  expect.soft(ended.code, said(ended)).toBe(0);
-  await scene.expectWhole(ended);
-  const names = [...(await startedHelpers())].flatMap(([uid, name]) => (before.has(uid) ? [] : [name])).sort();
+  const before = await startedHelpers(place);
+  const ended = await cluster.fix("--name", place.clusterName);
+  await cluster.expectRepaired(ended);
+  const names = [...(await startedHelpers(place))].flatMap(([uid, name]) => (before.has(uid) ? [] : [name])).sort();
   expect(names.filter((name) => name.startsWith("quorate-etcd-"))).toEqual(
     place.members.map((one) => `quorate-${one}`),
   );
   expect(names.filter((name) => name.startsWith("quorate-label-")).length).toBeLessThanOrEqual(1);
 });
 
-test("Ctrl-C while a helper starts leaves none", async () => {
-  const { place } = scene;
+test("Ctrl-C while a helper starts leaves none", async ({ cluster, place }) => {
   const script = `"$@" & until kubectl --namespace=bank get pod/quorate-etcd-0; do sleep 0.3; done; kill -INT $!; wait $!`;
   const quorate = [process.execPath, join(project, "dist/cli/main.js"), "rebuild", "etcd-1", "--yes", ...place.words];
   const options = { cwd: place.folder, env: place.env, timeout: 120_000 };
   const ended = await place.lab.run(["sh", "-c", script, "sh", ...quorate], options);
   expect(ended.code, said(ended)).toBe(130);
-  await scene.expectWhole(ended);
+  await cluster.expectWhole(ended);
 });
 
 /** The names by the pods' UIDs, from kubelet's events. */
-async function startedHelpers(): Promise<Map<string, string>> {
+async function startedHelpers(pods: PodPlace): Promise<Map<string, string>> {
   const { items } = JSON.parse(await pods.kubectl(["get", "events", "--output=json"])) as {
     items: { involvedObject: { uid: string; name: string } }[];
   };

@@ -60,16 +60,16 @@ test("the next tick fills a location that has missed a backup", async () => {
   site.configure({ ...yearly, to: ["near", "far"] });
   await site.must("backup", "--if-due");
   const bringBack = takeAway("far");
-  await site.ends(3, "E_VAULT", "backup");
+  await site.prints(3, "E_VAULT", "backup");
   bringBack();
-  await site.ends(0, "02-29 02:00 Asia/Tokyo", "backups");
+  await site.prints(0, "02-29 02:00 Asia/Tokyo", "backups");
   expect(await site.json("backup", "--if-due")).toMatchObject({ copied: [{ vault: site.at("far") }], problems: [] });
   expect(shell("diff -r near/backups/0002* far/backups/0002*")).toBe("");
 });
 
 test("serve fills it too, shows pins and the archive, and takes a backup at its time", async () => {
   const bringBack = takeAway("far");
-  await site.ends(3, "E_VAULT", "backup");
+  await site.prints(3, "E_VAULT", "backup");
   bringBack();
   await etcdctl("put /a archived");
   await site.must("archive", "--once");
@@ -93,7 +93,7 @@ test.each([
   site.configure(policy);
   await site.must("backup");
   shell("mv disk unmounted");
-  await site.ends(0, "is mounted there", "backup");
+  await site.prints(0, "is mounted there", "backup");
   shell("mv disk hidden; mv unmounted disk");
   site.configure({ ...schedule, ...policy });
   if ("every" in schedule) await eventually(async () => (await site.list()).due).toBe("backup");
@@ -106,9 +106,9 @@ test("a new `keep` makes room on a disk that backups have filled", async () => {
   site.configure({ to: "full", verify: false });
   for (let taken = 0; taken < 3; taken += 1) await site.must("backup");
   expect(() => appendFileSync(site.at("full", "rest"), Buffer.alloc(1 << 20))).toThrow("ENOSPC");
-  await site.ends(1, "ENOSPC", "backup");
+  await site.prints(1, "ENOSPC", "backup");
   site.configure({ to: "full", verify: false, keep: { last: 1 } });
-  await site.ends(0, "removed backup 0001", "backup");
+  await site.prints(0, "removed backup 0001", "backup");
   expect(stored("full")).toEqual([expect.stringMatching(/^0004/)]);
 });
 
@@ -118,7 +118,7 @@ test("a backup that fails names what it has removed to make room", async () => {
   for (let taken = 0; taken < 2; taken += 1) await site.must("backup");
   expect(() => appendFileSync(site.at("tight", "rest"), Buffer.alloc(1 << 20))).toThrow("ENOSPC");
   site.configure({ to: "tight", verify: false, compress: "none", keep: { last: 1 } });
-  await site.ends(1, "removed backup 0001", "backup");
+  await site.prints(1, "removed backup 0001", "backup");
   expect(stored("tight")).toEqual([expect.stringMatching(/^0002/)]);
 });
 
@@ -136,11 +136,11 @@ test("with a connection file, a location is filled while the cluster is down", a
   describe("here", "there");
   await site.must("stop", "--yes");
   onTestFinished(async () => void (await site.must("up", "--yes")));
-  await site.ends(0, "copied", "backup", "--if-due", "-f", "theirs.yaml");
+  await site.prints(0, "copied", "backup", "--if-due", "-f", "theirs.yaml");
   expect(shell("diff -r here there")).toBe("");
   // Without its state, the machine does not remember the cluster's ID.
   shell("rm -r state there");
-  await site.ends(1, "copied", "backup", "--if-due", "-f", "theirs.yaml");
+  await site.prints(1, "copied", "backup", "--if-due", "-f", "theirs.yaml");
   expect(shell("diff -r here there")).toBe("");
 });
 
@@ -150,7 +150,7 @@ test("a test restore does not begin without room, and that marks no backup as da
   const { TMPDIR } = process.env;
   Object.assign(site.env, { TMPDIR: site.at("scratch") });
   onTestFinished(() => void Object.assign(site.env, { TMPDIR }));
-  await site.ends(1, "can spare only 90", "backup", "verify");
+  await site.prints(1, "can spare only 90", "backup", "verify");
   expect((await site.list()).problems).toEqual([]);
 });
 
@@ -187,11 +187,11 @@ test("another tool's encrypted snapshot is read and restored from S3, with a wor
   await s3.client.putObject({ Bucket: "plain", Key: key, Body: readFileSync(site.at("a.age")) });
   await s3.client.putObject({ Bucket: "plain", Key: "etcd 02:00/Incr-00000004-00000009-1798761900.gz", Body: "later" });
   const snapshot = ["--snapshot", s3.url(`plain/${key}`), "--identity", "identity"];
-  await site.ends(1, "--identity", "keys", "ls", "--snapshot", "a.age");
-  await site.ends(1, "cut or damaged", "du", "--snapshot", "cut.age", "--identity", "identity");
-  await site.ends(1, "is no object", "keys", "ls", "--snapshot", s3.url("plain/etcd"));
-  await site.ends(0, "theirs", "keys", "get", "/a", ...snapshot);
-  await site.ends(0, 'after revision 3 are in "Incr-00000004', "restore", "--yes", ...snapshot);
+  await site.prints(1, "--identity", "keys", "ls", "--snapshot", "a.age");
+  await site.prints(1, "cut or damaged", "du", "--snapshot", "cut.age", "--identity", "identity");
+  await site.prints(1, "is no object", "keys", "ls", "--snapshot", s3.url("plain/etcd"));
+  await site.prints(0, "theirs", "keys", "get", "/a", ...snapshot);
+  await site.prints(0, 'after revision 3 are in "Incr-00000004', "restore", "--yes", ...snapshot);
   expect(await etcdctl("get /a")).toBe("/a\ntheirs\n");
 });
 

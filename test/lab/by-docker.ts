@@ -94,6 +94,7 @@ export async function createDockerLab(): Promise<DockerLab> {
 
 export abstract class DockerPlace extends Place<DockerOptions> {
   readonly words: readonly string[];
+  readonly clusterName: string = this.name;
   /** On the host: it has the compose file and the certificates. */
   readonly directory: string;
   /** On the host: quorate's working directory, which is empty at first. */

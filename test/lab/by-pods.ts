@@ -95,6 +95,7 @@ export async function createPodsLab(): Promise<PodsLab> {
 
 export class PodPlace extends Place<PodOptions> {
   readonly words: readonly string[];
+  readonly clusterName = "etcd";
   readonly #node: Node;
   #memoryMiB: number | undefined;
 

@@ -1,7 +1,7 @@
 /** What kubelet adds to a repair of a pod: its readiness probe, and its back-off after crashes. In this order. */
 import { afterAll, expect, test } from "vitest";
 import { needClients } from "../recovery/real-clients.ts";
-import { said } from "./anywhere.ts";
+import { said } from "../harness/place.ts";
 import { createPodsLab, type PodPlace } from "./by-pods.ts";
 import type { Ended } from "./execute.ts";
 

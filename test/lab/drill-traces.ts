@@ -1,6 +1,7 @@
 /** What a drill could leave on a host, as the host's own tools show it. */
 import { expect } from "vitest";
 import type { DrillReport } from "../../src/index.ts";
+import type { Cluster } from "../harness/cluster.ts";
 import type { LabHost } from "./host.ts";
 
 /** Also in the networks of containers. */
@@ -42,3 +43,9 @@ export const allHeld: readonly string[] = [
   "isolate-leader one way",
   "lose-data",
 ].map((name) => `${name}: held`);
+
+/** The flags that let a drill run, with the name that quorate has given the cluster. */
+export async function consentOf(cluster: Cluster): Promise<string[]> {
+  const { cluster: name } = JSON.parse((await cluster.run("drills", "--json")).stdout) as { cluster: string };
+  return ["--yes", "--name", name];
+}

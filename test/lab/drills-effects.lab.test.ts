@@ -4,13 +4,14 @@ import { until } from "../support/until.ts";
 import { untilServing } from "../harness/etcdctl.ts";
 import { putFiles } from "./by-layout.ts";
 import { leadBy } from "./change.ts";
-import { expectNoTraces } from "./drill-traces.ts";
+import { consentOf, expectNoTraces } from "./drill-traces.ts";
 import type { LabHost } from "./host.ts";
 import { createLab, tutorialHosts, type Lab } from "./lab.ts";
-import { Operator, said } from "./operator.ts";
-import { SetUpCluster } from "./set-ups/cluster.ts";
+import { Operator } from "./operator.ts";
+import { said } from "../harness/place.ts";
+import { Units } from "../harness/drivers/units.ts";
+import { testOn } from "../harness/fixture.ts";
 import { dockerRun } from "./set-ups/in-containers.ts";
-import { Shell } from "./set-ups/shell.ts";
 
 describe("units that depend on etcd's", () => {
   const dependents = { requires: "Requires", binds: "BindsTo", part: "PartOf", idle: "BindsTo" };
@@ -53,24 +54,18 @@ describe("units that depend on etcd's", () => {
 });
 
 describe("containers with --rm", () => {
-  let cluster: SetUpCluster;
-  let shell: Shell;
-  let consent: string[];
-  const onAll = (script: string) => Promise.all(cluster.lab.hosts.map((host) => host.must(script)));
-
-  beforeAll(async () => {
-    cluster = await SetUpCluster.of(dockerRun);
-    await onAll("docker rm --force etcd && sed 's/--restart always/--rm/' /root/run-etcd.sh | sh");
-    await untilServing(cluster);
-    shell = Shell.ofOperator(cluster);
-    consent = ["--yes", "--name", JSON.parse((await shell.quorate("drills", "--json")).stdout).cluster];
+  const onAll = ({ lab }: Units, script: string) => Promise.all(lab.hosts.map((host) => host.must(script)));
+  const test = testOn(async () => {
+    const units = await Units.of(dockerRun);
+    await onAll(units, "docker rm --force etcd && sed 's/--restart always/--rm/' /root/run-etcd.sh | sh");
+    await untilServing(units);
+    return units;
   });
-  afterAll(() => cluster.destroy());
 
-  test("are not killed", async () => {
-    const starts = () => onAll("docker inspect --format '{{.Id}} {{.State.StartedAt}}' etcd");
+  test("are not killed", async ({ cluster, place }) => {
+    const starts = () => onAll(place, "docker inspect --format '{{.Id}} {{.State.StartedAt}}' etcd");
     const before = await starts();
-    const ended = await shell.quorate("drill", "kill-follower", ...consent);
+    const ended = await cluster.run("drill", "kill-follower", ...(await consentOf(cluster)));
     expect([ended.code, said(ended)]).toEqual([1, expect.stringMatching(/E_STOP_EFFECT.*--rm/s)]);
     expect(await starts()).toEqual(before);
   });
@@ -81,15 +76,18 @@ case $* in *quorate=helper*) kill -STOP "$(/usr/bin/docker inspect --format '{{.
 exec /usr/bin/docker "$@"
 `;
 
-  test.each(["upgrade --check", "rebuild etcd3 --rehearse", "drill freeze-leader"])(
+  test.for(["upgrade --check", "rebuild etcd3 --rehearse", "drill freeze-leader"])(
     "%s opens no second volume after a helper has harmed its member",
-    async (command) => {
-      for (const host of cluster.lab.hosts) await putFiles(host, { "/usr/local/bin/docker": harmful });
-      await onAll("chmod 755 /usr/local/bin/docker");
-      const ended = await shell.quorate(...command.split(" "), ...(command.startsWith("drill") ? consent : []));
-      const states = await onAll("ps -C etcd -o state=");
-      await onAll("docker kill --signal CONT etcd");
-      await untilServing(cluster);
+    async (command, { cluster, place }) => {
+      for (const host of place.lab.hosts) await putFiles(host, { "/usr/local/bin/docker": harmful });
+      await onAll(place, "chmod 755 /usr/local/bin/docker");
+      const ended = await cluster.run(
+        ...command.split(" "),
+        ...(command.startsWith("drill") ? await consentOf(cluster) : []),
+      );
+      const states = await onAll(place, "ps -C etcd -o state=");
+      await onAll(place, "docker kill --signal CONT etcd");
+      await untilServing(place);
       expect(
         states.filter((state) => state.startsWith("T")),
         said(ended),

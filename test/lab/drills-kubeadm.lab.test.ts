@@ -1,25 +1,21 @@
 /** Drills on three nodes of kubeadm. kubectl judges. */
-import { afterAll, beforeAll, expect, test } from "vitest";
+import { expect } from "vitest";
+import { testOn } from "../harness/fixture.ts";
 import { needClients } from "../recovery/real-clients.ts";
 import { expectNoTraces, verdictsIn } from "./drill-traces.ts";
-import { KubeadmCluster } from "./kubeadm-cluster.ts";
-import { said } from "./operator.ts";
+import { StaticPods } from "../harness/drivers/static-pods.ts";
+import { said } from "../harness/place.ts";
 
-let cluster: KubeadmCluster;
+needClients();
+const test = testOn(() => StaticPods.adopted());
 
-beforeAll(async () => {
-  needClients();
-  cluster = await KubeadmCluster.adopted();
-}, 1_800_000);
-afterAll(() => cluster?.lab.destroy());
-
-test.each(["kill-leader", "freeze-leader", "isolate-follower", "lose-data"])(
+test.for(["kill-leader", "freeze-leader", "isolate-follower", "lose-data"])(
   "%s holds, and every API server serves afterwards",
-  async (fault) => {
-    const ended = await cluster.quorate("drill", fault, "--yes", "--name", "etcd", "--json");
+  { timeout: 1_800_000 },
+  async (fault, { cluster, place }) => {
+    const ended = await cluster.run("drill", fault, "--yes", "--name", "etcd", "--json");
     expect(verdictsIn(ended.stdout), said(ended).slice(-3_000)).toEqual([`${fault}: held`]);
-    await expectNoTraces(cluster.nodes);
-    await cluster.expectEverywhere([]);
+    await expectNoTraces(place.nodes);
+    await place.expectEverywhere([]);
   },
-  1_800_000,
 );

@@ -1,17 +1,12 @@
 /** A StatefulSet, from an imitated Mac. */
 import { afterAll } from "vitest";
 import { needClients } from "../recovery/real-clients.ts";
-import { Scene } from "./anywhere.ts";
+import { testOn } from "../harness/fixture.ts";
 import { createPodsLab } from "./by-pods.ts";
-import { journeyOf } from "./journey.ts";
+import { journey } from "../harness/repairs.ts";
 
 needClients();
 const site = await createPodsLab();
 afterAll(() => site.destroy());
 
-journeyOf(
-  new Scene(
-    () => site.statefulSet("bank", { localVolumes: true, fromMac: true }),
-    () => "etcd",
-  ),
-);
+journey(testOn(() => site.statefulSet("bank", { localVolumes: true, fromMac: true })));

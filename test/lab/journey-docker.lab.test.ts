@@ -4,17 +4,12 @@
  */
 import { afterAll } from "vitest";
 import { needClients } from "../recovery/real-clients.ts";
-import { Scene } from "./anywhere.ts";
+import { testOn } from "../harness/fixture.ts";
 import { createDockerLab } from "./by-docker.ts";
-import { journeyOf } from "./journey.ts";
+import { journey } from "../harness/repairs.ts";
 
 needClients();
 const site = await createDockerLab();
 afterAll(() => site.destroy());
 
-journeyOf(
-  new Scene(
-    () => site.compose("shop"),
-    ({ name }) => name,
-  ),
-);
+journey(testOn(() => site.compose("shop")));

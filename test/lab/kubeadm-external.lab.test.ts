@@ -6,7 +6,7 @@ import { parse } from "yaml";
 import { needClients } from "../recovery/real-clients.ts";
 import { kubectl, untilApiReady } from "./by-kubeadm.ts";
 import type { LabHost } from "./host.ts";
-import { eventually } from "./kubeadm-cluster.ts";
+import { eventually } from "../harness/drivers/static-pods.ts";
 import { initNode, prepareNode } from "./kubeadm-install.ts";
 import { openWatch, resume } from "./kubeadm-watch.ts";
 import { createLab, tutorialHosts, type Lab } from "./lab.ts";

@@ -1,50 +1,50 @@
-/** quorate on the only node of a kubeadm cluster, without a file or SSH. kubectl judges. */
-import { afterAll, beforeAll, expect, test } from "vitest";
+/** quorate on the only node of a kubeadm cluster, without a file or SSH. */
+import { expect } from "vitest";
+import { untilLogged, type StaticPods } from "../harness/drivers/static-pods.ts";
+import type { ClusterTest } from "../harness/fixture.ts";
 import { harm } from "../harness/harms.ts";
-import { createKubeadmLab, kubectl } from "./by-kubeadm.ts";
-import { until } from "./execute.ts";
-import { staticPods } from "./fault-places.ts";
-import { tutorialHosts, type Lab } from "./lab.ts";
-import { OnTheHost } from "./on-the-host.ts";
+import { said } from "../harness/place.ts";
 
-/** @param afterStart declares further tests, which get the node while it is still healthy */
-export function kubeadmJourney(etcd: string, afterStart?: (node: () => OnTheHost) => void): void {
-  let lab: Lab;
-  let here: OnTheHost;
+const timeout = 900_000;
 
-  beforeAll(async () => {
-    lab = await createKubeadmLab(etcd, tutorialHosts.slice(0, 1));
-    here = await OnTheHost.of(lab.host("etcd-host0"), etcd);
-  }, 1_800_000);
-  afterAll(() => lab?.destroy());
-
-  const doctor = "doctor --sample 0.5";
-
-  test("finds the static pod, and says what root would add", async () => {
-    expect(await here.must("status")).toMatch(/^Cluster: the static pod of kubeadm \(member etcd-host0\) at https:/);
-    expect(await here.must(doctor, 1, "ops")).toContain("with sudo");
+export function kubeadmJourney(test: ClusterTest<StaticPods>): void {
+  test("finds the static pod, and says what root would add", async ({ cluster, place }) => {
+    const [node] = place.nodes;
+    cluster.terminal = await place.terminalOn(node);
+    expect((await cluster.must("status")).stderr).toMatch(
+      /^Cluster: the static pod of kubeadm \(member etcd-host0\) at https:/,
+    );
+    const asOps = "setpriv --reuid ops --regid ops --init-groups env HOME=/home/ops COLUMNS=10000";
+    const examined = await node.exec(`${asOps} /opt/quorate/node /opt/quorate/dist/cli/main.js doctor --sample 0.5`);
+    expect(said(examined)).toMatch(/^exit 1\n.*with sudo/s);
   });
 
-  afterStart?.(() => here);
+  test(
+    "recovers a damaged database, and ends with an API server that has every object",
+    { timeout },
+    async ({ cluster, place }) => {
+      const [node] = place.nodes;
+      cluster.terminal = await place.terminalOn(node);
+      await place.create("kept");
+      await harm(place, "database overwritten", [node.name]);
+      await untilLogged(node, "invalid database");
+      const ended = await cluster.fix("--name", "etcd");
+      expect(said(ended)).toContain("the database of etcd-host0 is damaged");
+      await place.expectEverywhere(["kept"]);
+      await cluster.expectRepaired(ended);
+    },
+  );
 
-  test("recovers a damaged database, and ends with an API server that has every object", async () => {
-    const { host } = here;
-    expect((await kubectl(host, "create configmap kept")).code).toBe(0);
-    await harm(staticPods, "database overwritten", [host]);
-    const hasFailed = "grep -rq 'invalid database' /var/log/pods/kube-system_etcd-*";
-    await until("the pod to fail", 180_000, async () => (await host.exec(hasFailed)).code === 0);
-
-    const printed = await here.must(`${doctor} --fix --yes --name etcd`);
-    expect(printed).toContain("the database of etcd-host0 is damaged");
-    expect((await kubectl(host, "get configmap kept -o name")).stdout).toBe("configmap/kept\n");
-  }, 900_000);
-
-  test("a restore brings back the objects of the backup, and nothing later", async () => {
-    const { host } = here;
-    await here.must("backup --vault /root/backups");
-    expect((await kubectl(host, "create configmap later")).code).toBe(0);
-    await here.must("restore --vault /root/backups --yes");
-    const names = (await kubectl(host, "get configmaps -o name")).stdout.split("\n");
-    expect([names.includes("configmap/kept"), names.includes("configmap/later")]).toEqual([true, false]);
-  }, 900_000);
+  test(
+    "a restore brings back the objects of the backup, and nothing later",
+    { timeout },
+    async ({ cluster, place }) => {
+      cluster.terminal = await place.terminalOn(place.nodes[0]);
+      await cluster.must("backup", "--vault", "/root/backups");
+      await place.create("later");
+      const ended = await cluster.run("restore", "--vault", "/root/backups", "--yes");
+      await place.expectEverywhere(["kept"], ["later"]);
+      await cluster.expectRepaired(ended);
+    },
+  );
 }

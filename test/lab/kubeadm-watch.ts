@@ -1,7 +1,7 @@
 /** A watch on the ConfigMaps of the namespace shop, as a controller holds one. */
 import { kubectl } from "./by-kubeadm.ts";
 import type { LabHost } from "./host.ts";
-import { eventually } from "./kubeadm-cluster.ts";
+import { eventually } from "../harness/drivers/static-pods.ts";
 
 const path = "/api/v1/namespaces/shop/configmaps";
 

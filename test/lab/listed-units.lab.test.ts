@@ -8,7 +8,7 @@ import { afterAll, beforeAll, expect, test } from "vitest";
 import { clients, needClients } from "../recovery/real-clients.ts";
 import { voters } from "./change.ts";
 import type { LabHost } from "./host.ts";
-import { eventually } from "./kubeadm-cluster.ts";
+import { eventually } from "../harness/drivers/static-pods.ts";
 import { createLab, type Lab } from "./lab.ts";
 import { expectExit, expectServingDuring, hostsNamed, urlsOf } from "./listed-clients.ts";
 import { Operator } from "./operator.ts";

@@ -4,20 +4,22 @@ import { once } from "node:events";
 import { readdirSync, readFileSync } from "node:fs";
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { afterAll, describe, expect, test } from "vitest";
+import { afterAll, describe, expect } from "vitest";
 import { demandDescribed } from "../cli/output.ts";
+import type { Cluster } from "../harness/cluster.ts";
 import { needClients } from "../recovery/real-clients.ts";
 import { releaseFolder } from "../releases/build-release.ts";
 import { quickMain } from "../releases/bundle-release.ts";
 import { buildReleases, releasedCommits } from "../releases/releases.ts";
 import { startClients } from "../workload/child.ts";
-import { password, said, Scene } from "./anywhere.ts";
+import { testOn } from "../harness/fixture.ts";
+import { said } from "../harness/place.ts";
 import { bitnamiImage, BitnamiPlace, loadImage } from "./bitnami-shape.ts";
 import { createPodsLab, type PodOptions } from "./by-pods.ts";
 import { project } from "./folders.ts";
 import { etcdImage } from "./images.ts";
 import { inside, namespaceOf } from "./network.ts";
-import { slowlyUntil } from "./place.ts";
+import { password, slowlyUntil } from "./place.ts";
 
 needClients();
 const version = "3.5.16";
@@ -29,13 +31,10 @@ await Promise.all([bitnamiImage(version), official].map((image) => loadImage(sit
 const forward = ["--image", official.name, "--yes", "--name", "etcd"];
 const back = ["--undo", "--yes", "--name", "etcd"];
 
-function sceneOf(namespace: string, serviceAddress: string, options: PodOptions) {
-  const create = async () => {
-    const place = new BitnamiPlace(site, namespace, { version, ...options }, serviceAddress);
-    await place.create();
-    return place;
-  };
-  return new Scene(create, () => "etcd") as Scene & { place: BitnamiPlace };
+async function chart(namespace: string, serviceAddress: string, options: PodOptions) {
+  const place = new BitnamiPlace(site, namespace, { version, ...options }, serviceAddress);
+  await place.create();
+  return place;
 }
 
 const field = (place: BitnamiPlace, object: string, path: string) =>
@@ -77,46 +76,47 @@ async function killedMigration(place: BitnamiPlace, build = project) {
 }
 
 describe("three members with a password, TLS and a stop hook that removes the member", () => {
-  const scene = sceneOf("shop", "10.96.0.50", { tls: true, password });
+  const test = testOn(() => chart("shop", "10.96.0.50", { tls: true, password }));
   let before: { definition: string; members: unknown };
 
-  async function expectSameCluster() {
-    const { place } = scene;
+  async function expectSameCluster(cluster: Cluster<BitnamiPlace>) {
+    const { place } = cluster;
     expect(await place.memberList()).toEqual(before.members);
-    for (const keys of await place.keysOfAll()) expect(keys).toEqual(scene.keys);
+    for (const keys of await place.keysOfAll()) expect(keys).toEqual(cluster.keys);
     const hashes = place.members.map(async (member) => {
       const [answer] = JSON.parse(await place.insist(member, ["endpoint", "hashkv", "--write-out=json"]));
       return answer.HashKV.hash;
     });
     expect(new Set(await Promise.all(hashes)).size).toBe(1);
-    expect(await place.objects()).toEqual(scene.objects);
+    expect(await place.objects()).toEqual(cluster.objects);
   }
 
-  test("another minor version, a controller and a missing image are refused, and nothing changes", async () => {
-    const { place } = scene;
+  test("another minor version, a controller and a missing image are refused, and nothing changes", async ({
+    cluster,
+    place,
+  }) => {
     before = { definition: await definitionOf(place), members: await place.memberList() };
     const pods = await field(place, "pods", ".items[*].metadata.uid");
     await place.kubectl(["label", "statefulset/etcd", "helm.toolkit.fluxcd.io/name=store"]);
-    const refused = await scene.run("migrate", "--image", "etcd:3.6.16", "--yes", "--name", "etcd", "--json");
+    const refused = await cluster.run("migrate", "--image", "etcd:3.6.16", "--yes", "--name", "etcd", "--json");
     const { problems } = JSON.parse(refused.stdout.trim().split("\n").at(-1) ?? "");
     expect([refused.code, problems.map(({ code }: { code: string }) => code)]).toEqual([1, ["E_MIGRATE", "E_MIGRATE"]]);
     await place.kubectl(["annotate", "statefulset/etcd", "quorate/unmanaged=true"]);
-    const missing = await scene.run("migrate", "--image", "localhost:1/etcd:3.5.30", "--yes", "--name", "etcd");
+    const missing = await cluster.run("migrate", "--image", "localhost:1/etcd:3.5.30", "--yes", "--name", "etcd");
     expect([missing.code, missing.stderr], said(missing)).toEqual([1, expect.stringContaining("E_MIGRATE")]);
-    const planned = await scene.must("migrate", "--image", official.name, "--dry-run");
+    const planned = await cluster.must("migrate", "--image", official.name, "--dry-run");
     expect(planned.stdout, "the warning of 3.5.28").toContain("Patroni");
     expect(await definitionOf(place)).toBe(before.definition);
     expect(await field(place, "pods", ".items[*].metadata.uid")).toBe(pods);
     expect(await place.kubectl(["get", "secrets", "--output=name"])).not.toContain("quorate");
   });
 
-  test("a run that is killed goes on, and no request of the clients fails", async () => {
-    const { place } = scene;
+  test("a run that is killed goes on, and no request of the clients fails", async ({ cluster, place }) => {
     const clients = await clientsOf(place);
     try {
       await killedMigration(place);
       expect((await imagesOf(place)).filter((image) => image === place.image.name).length).toBeGreaterThan(1);
-      const { stdout } = await scene.must("migrate", ...forward, "--json");
+      const { stdout } = await cluster.must("migrate", ...forward, "--json");
       demandDescribed(["migrate"], stdout);
       const { outcome, failed, lost, findings } = await clients.stop();
       expect({ outcome, failed, lost, findings }).toEqual({ outcome: "held", failed: 0, lost: 0, findings: [] });
@@ -125,20 +125,22 @@ describe("three members with a password, TLS and a stop hook that removes the me
     }
     expect(await imagesOf(place)).toEqual([official.name, official.name, official.name]);
     expect(await field(place, "statefulset/etcd", ".spec.updateStrategy.type")).toBe("RollingUpdate");
-    await expectSameCluster();
+    await expectSameCluster(cluster);
   });
 
-  test("no log has the password, which quorate still finds, and another run changes nothing", async () => {
-    expect(await scene.place.kubectl(["logs", "etcd-0"])).not.toContain(password);
-    await scene.must("hash-check");
-    expect(JSON.parse((await scene.must("migrate", ...forward, "--json")).stdout).outcome).toBe("unchanged");
+  test("no log has the password, which quorate still finds, and another run changes nothing", async ({
+    cluster,
+    place,
+  }) => {
+    expect(await place.kubectl(["logs", "etcd-0"])).not.toContain(password);
+    await cluster.must("hash-check");
+    expect(JSON.parse((await cluster.must("migrate", ...forward, "--json")).stdout).outcome).toBe("unchanged");
   });
 
-  test("--undo brings back the same definition, under the clients too", async () => {
-    const { place } = scene;
+  test("--undo brings back the same definition, under the clients too", async ({ cluster, place }) => {
     const clients = await clientsOf(place);
     try {
-      await scene.must("migrate", ...back);
+      await cluster.must("migrate", ...back);
       const { outcome, failed, lost, findings } = await clients.stop();
       expect({ outcome, failed, lost, findings }).toEqual({ outcome: "held", failed: 0, lost: 0, findings: [] });
     } finally {
@@ -147,11 +149,10 @@ describe("three members with a password, TLS and a stop hook that removes the me
     expect(await definitionOf(place)).toBe(before.definition);
     expect(new Set(await imagesOf(place))).toEqual(new Set([place.image.name]));
     expect(await place.kubectl(["get", "secrets", "--output=name"])).not.toContain("quorate");
-    await expectSameCluster();
+    await expectSameCluster(cluster);
   });
 
-  test("after the undo, the stop hook removes a member again", async () => {
-    const { place } = scene;
+  test("after the undo, the stop hook removes a member again", async ({ place }) => {
     const notes = place.members.map((member) => `${place.volumeOf(member)}/member_removal.log`);
     expect(await place.host.must(`ls -d ${notes.join(" ")} 2>/dev/null || :`)).toBe("");
     await place.kubectl(["delete", "pod/etcd-2"]);
@@ -162,12 +163,11 @@ describe("three members with a password, TLS and a stop hook that removes the me
 });
 
 describe("one member without a password or TLS", () => {
-  const scene = sceneOf("solo", "10.96.0.51", { members: 1 });
+  const test = testOn(() => chart("solo", "10.96.0.51", { members: 1 }));
 
-  test("--out writes manifests that Kubernetes accepts, and changes nothing", async () => {
-    const { place } = scene;
+  test("--out writes manifests that Kubernetes accepts, and changes nothing", async ({ cluster, place }) => {
     const before = await definitionOf(place);
-    await scene.must("migrate", "--image", official.name, "--out", "new");
+    await cluster.must("migrate", "--image", official.name, "--out", "new");
     const files = readdirSync(join(place.folder, "new")).toSorted();
     expect(files).toEqual(["service-etcd-headless.yaml", "service-etcd.yaml", "statefulset-etcd.yaml"]);
     const text = files.map((file) => readFileSync(join(place.folder, "new", file), "utf8")).join("---\n");
@@ -178,8 +178,7 @@ describe("one member without a password or TLS", () => {
     expect(await definitionOf(place)).toBe(before);
   });
 
-  test("a pod that crash-loops stops the run, and --undo works while nothing serves", async () => {
-    const { place } = scene;
+  test("a pod that crash-loops stops the run, and --undo works while nothing serves", async ({ cluster, place }) => {
     // It prints the right version, and is no server.
     const broken = {
       name: "mute-etcd:3.5.30",
@@ -190,55 +189,56 @@ describe("one member without a password or TLS", () => {
       },
     };
     await loadImage(site, broken);
-    const stopped = await scene.run("migrate", "--image", broken.name, "--yes", "--name", "etcd");
+    const stopped = await cluster.run("migrate", "--image", broken.name, "--yes", "--name", "etcd");
     expect([stopped.code, stopped.stderr], said(stopped)).toEqual([1, expect.stringContaining("--undo")]);
-    await scene.must("migrate", ...back);
-    expect([await imagesOf(place), await place.keysOf("etcd-0")]).toEqual([[place.image.name], scene.keys]);
+    await cluster.must("migrate", ...back);
+    expect([await imagesOf(place), await place.keysOf("etcd-0")]).toEqual([[place.image.name], cluster.keys]);
   });
 
-  test("the plan names a CronJob that keeps the old image", async () => {
-    const { place } = scene;
+  test("the plan names a CronJob that keeps the old image", async ({ cluster, place }) => {
     await place.kubectl(["create", "cronjob", "etcd-defrag", `--image=${place.image.name}`, "--schedule=0 0 30 2 *"]);
-    expect((await scene.must("migrate", "--image", official.name, "--dry-run")).stdout).toContain(
+    expect((await cluster.must("migrate", "--image", official.name, "--dry-run")).stdout).toContain(
       "CronJob etcd-defrag",
     );
   });
 
-  test("a migration that the release 5bd26f2a has left unfinished is undone, or continued", async () => {
-    const { place } = scene;
+  test("a migration that the release 5bd26f2a has left unfinished is undone, or continued", async ({
+    cluster,
+    place,
+  }) => {
     const commit = releasedCommits.find((one) => one.startsWith("5bd26f2a"))!;
     await buildReleases([commit]);
     const before = await definitionOf(place);
     await killedMigration(place, releaseFolder(commit));
-    await scene.must("migrate", ...back);
-    expect([await definitionOf(place), await place.keysOf("etcd-0")]).toEqual([before, scene.keys]);
+    await cluster.must("migrate", ...back);
+    expect([await definitionOf(place), await place.keysOf("etcd-0")]).toEqual([before, cluster.keys]);
     await killedMigration(place, releaseFolder(commit));
-    await scene.must("migrate", ...forward);
-    expect([await imagesOf(place), await place.keysOf("etcd-0")]).toEqual([[official.name], scene.keys]);
+    await cluster.must("migrate", ...forward);
+    expect([await imagesOf(place), await place.keysOf("etcd-0")]).toEqual([[official.name], cluster.keys]);
     expect(await field(place, "statefulset/etcd", ".spec.updateStrategy.type")).toBe("RollingUpdate");
-    await scene.must("migrate", ...back);
+    await cluster.must("migrate", ...back);
     expect(await definitionOf(place)).toBe(before);
   }, 900_000);
 
-  test("it keeps its ID and its keys", async () => {
-    const { place } = scene;
+  test("it keeps its ID and its keys", async ({ cluster, place }) => {
     const members = await place.memberList();
-    await scene.must("migrate", ...forward);
+    await cluster.must("migrate", ...forward);
     expect(await imagesOf(place)).toEqual([official.name]);
-    expect([await place.memberList(), await place.keysOf("etcd-0")]).toEqual([members, scene.keys]);
+    expect([await place.memberList(), await place.keysOf("etcd-0")]).toEqual([members, cluster.keys]);
   });
 
-  test("it still starts when the old image comes back under the new command, as by `helm upgrade`", async () => {
-    const { place } = scene;
+  test("it still starts when the old image comes back under the new command, as by `helm upgrade`", async ({
+    cluster,
+    place,
+  }) => {
     for (const image of [place.image.name, official.name]) {
       await place.kubectl(["set", "image", "statefulset/etcd", `etcd=${image}`]);
       await place.kubectl(["rollout", "status", "statefulset/etcd", "--timeout=300s"]);
-      expect([await imagesOf(place), await place.keysOf("etcd-0")]).toEqual([[image], scene.keys]);
+      expect([await imagesOf(place), await place.keysOf("etcd-0")]).toEqual([[image], cluster.keys]);
     }
   });
 
-  test("with an empty volume, it then bootstraps no empty cluster", async () => {
-    const { place } = scene;
+  test("with an empty volume, it then bootstraps no empty cluster", async ({ place }) => {
     await place.host.must(`rm -r ${place.volumeOf("etcd-0")}/data`);
     await place.kubectl(["delete", "pod/etcd-0"]);
     const restarts = () => field(place, "pods", "..restartCount");

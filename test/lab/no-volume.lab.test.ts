@@ -5,7 +5,7 @@ import { afterAll, expect, test } from "vitest";
 import { stringify } from "yaml";
 import { needClients } from "../recovery/real-clients.ts";
 import { plainOutput } from "../support/plain-output.ts";
-import { said } from "./anywhere.ts";
+import { said } from "../harness/place.ts";
 import { createDockerLab } from "./by-docker.ts";
 import { busyboxImage, etcdImage, imageLoader, type Image } from "./images.ts";
 import { quoted, slowlyUntil } from "./place.ts";

@@ -1,62 +1,64 @@
 /** What would stop the join of a member in its owner's unit is found while that member is still listed. */
-import { afterAll, beforeAll, expect, test } from "vitest";
+import { expect } from "vitest";
 import { heal, partition } from "./faults.ts";
-import { said } from "./operator.ts";
-import { SetUpCluster } from "./set-ups/cluster.ts";
+import { said } from "../harness/place.ts";
+import type { Cluster } from "../harness/cluster.ts";
+import { Units } from "../harness/drivers/units.ts";
+import { testOn } from "../harness/fixture.ts";
 import { withoutBootstrapFlags } from "./set-ups/on-hosts.ts";
-import { Shell } from "./set-ups/shell.ts";
 
-let cluster: SetUpCluster;
-
-beforeAll(async () => {
-  cluster = await SetUpCluster.of(withoutBootstrapFlags);
-}, 300_000);
-afterAll(() => cluster.destroy());
+const test = testOn(() => Units.of(withoutBootstrapFlags));
 
 const member = "etcd2";
-const host = () => cluster.hostOf(member);
-const rebuild = () => Shell.ofOperator(cluster).quorate("rebuild", member, "--force", "--yes");
+const rebuild = ["rebuild", member, "--force", "--yes"];
 
-async function state() {
+async function state(place: Units) {
   return {
-    members: (await cluster.etcdctl("etcd1", ["member", "list"])).stdout,
-    pid: await host().must("systemctl show -P MainPID etcd"),
-    files: await host().must("ls -d /var/lib/etcd* /var/lib/etcd/*; ls /run/systemd/system"),
+    members: (await place.etcdctl("etcd1", ["member", "list"])).stdout,
+    pid: await place.hostOf(member).must("systemctl show -P MainPID etcd"),
+    files: await place.hostOf(member).must("ls -d /var/lib/etcd* /var/lib/etcd/*; ls /run/systemd/system"),
   };
 }
 
-async function expectRefusal(reason: RegExp) {
-  const before = await state();
+async function expectRefusal(cluster: Cluster<Units>, reason: RegExp) {
+  const { place } = cluster;
+  const before = await state(place);
   expect(before.members).toContain(member);
-  const ended = await rebuild();
+  const ended = await cluster.run(...rebuild);
   expect(said(ended).replace(/\s+/g, " ")).toMatch(reason);
   expect(ended.code).not.toBe(0);
-  expect(await state()).toEqual(before);
+  expect(await state(place)).toEqual(before);
 }
 
-test("a unit that refuses a manual stop", async () => {
+test("a unit that refuses a manual stop", async ({ cluster, place }) => {
   const dropIn = "/etc/systemd/system/etcd.service.d/refuse.conf";
-  await host().must(
-    `printf '[Unit]\\nRefuseManualStop=yes\\n' | install -D /dev/stdin ${dropIn}; systemctl daemon-reload`,
+  await place
+    .hostOf(member)
+    .must(`printf '[Unit]\\nRefuseManualStop=yes\\n' | install -D /dev/stdin ${dropIn}; systemctl daemon-reload`);
+  await expectRefusal(cluster, /RefuseManualStop=yes/).finally(() =>
+    place.hostOf(member).must(`rm ${dropIn}; systemctl daemon-reload`),
   );
-  await expectRefusal(/RefuseManualStop=yes/).finally(() => host().must(`rm ${dropIn}; systemctl daemon-reload`));
 });
 
-test("a program that does not start outside of its unit", async () => {
+test("a program that does not start outside of its unit", async ({ cluster, place }) => {
   const program = "/usr/local/bin/etcd";
-  await host().must(`chmod go-x ${program}`);
-  await expectRefusal(/E_JOIN_TRIAL .*Permission denied/).finally(() => host().must(`chmod go+x ${program}`));
+  await place.hostOf(member).must(`chmod go-x ${program}`);
+  await expectRefusal(cluster, /E_JOIN_TRIAL .*Permission denied/).finally(() =>
+    place.hostOf(member).must(`chmod go+x ${program}`),
+  );
 });
 
-test("a firewall before the peer port", async () => {
-  await cluster.stop([member]);
-  const others = cluster.lab.hosts.filter((other) => other !== host());
-  await partition(host(), others, { ports: [2380] });
-  await expectRefusal(/E_NOT_CONNECTED .*cannot connect to port 2380/).finally(() => heal(host()));
+test("a firewall before the peer port", async ({ cluster, place }) => {
+  await place.stop([member]);
+  const others = place.lab.hosts.filter((other) => other !== place.hostOf(member));
+  await partition(place.hostOf(member), others, { ports: [2380] });
+  await expectRefusal(cluster, /E_NOT_CONNECTED .*cannot connect to port 2380/).finally(() =>
+    heal(place.hostOf(member)),
+  );
 });
 
-test("without them, the member joins", async () => {
-  const ended = await rebuild();
+test("without them, the member joins", async ({ cluster, place }) => {
+  const ended = await cluster.run(...rebuild);
   expect(ended.code, said(ended)).toBe(0);
-  expect((await cluster.etcdctl(member, ["put", "joined", "1"])).code).toBe(0);
+  expect((await place.etcdctl(member, ["put", "joined", "1"])).code).toBe(0);
 });

@@ -1,19 +1,18 @@
 /** Containers in an overlay network, to which their host has no route. etcdctl judges. */
-import { afterAll, describe, expect, test } from "vitest";
+import { afterAll, describe, expect, test as testAlone } from "vitest";
 import { needClients } from "../recovery/real-clients.ts";
-import { password, said, Scene } from "./anywhere.ts";
+import { testOn } from "../harness/fixture.ts";
+import { said } from "../harness/place.ts";
+import { password } from "./place.ts";
 import { createDockerLab } from "./by-docker.ts";
-import { journeyOf } from "./journey.ts";
+import { journey } from "../harness/repairs.ts";
 
 needClients();
 const site = await createDockerLab();
 afterAll(() => site.destroy());
 
 describe("with TLS and a password, and quorate on their host", () => {
-  const scene = new Scene(
-    () => site.compose("etcd", { overlay: true, tls: true, password }),
-    ({ name }) => name,
-  );
+  const test = testOn(() => site.compose("etcd", { overlay: true, tls: true, password }));
 
   test("the host does not reach a member at its address", async () => {
     const format = "{{.NetworkSettings.Networks.overlay.IPAddress}}";
@@ -22,32 +21,32 @@ describe("with TLS and a password, and quorate on their host", () => {
     expect((await site.host.exec(`timeout 2 bash -c ': </dev/tcp/${address}/2379'`)).code).not.toBe(0);
   });
 
-  journeyOf(scene);
+  journey(test);
 
-  test("another machine backs them up through ssh", async () => {
-    const ended = await scene.place.asOperator(["backup", ...scene.place.operatorWords]);
+  test("another machine backs them up through ssh", async ({ cluster, place }) => {
+    const ended = await place.asOperator(["backup", ...place.operatorWords]);
     expect(ended.code, said(ended)).toBe(0);
-    expect(ended.stdout).toContain(`${Object.keys(scene.keys).length} keys`);
+    expect(ended.stdout).toContain(`${Object.keys(cluster.keys).length} keys`);
   });
 
-  test("where no relay starts, the members are unknown and the route is named", async () => {
+  test("where no relay starts, the members are unknown and the route is named", async ({ cluster }) => {
     const flags = ["--helper-image", "sha256:0000000000000000000000000000000000000000000000000000000000000000"];
     for (const verb of ["status", "backup", "doctor"]) {
-      const text = said(await scene.run(verb, ...flags)).replaceAll(/\s+/g, " ");
+      const text = said(await cluster.run(verb, ...flags)).replaceAll(/\s+/g, " ");
       expect(text).toContain("no route to the container etcd-etcd-0-1");
       expect(text).not.toMatch(/no quorum|is down/);
     }
   });
 
-  test("without BusyBox, the host's own tools pass the connections on", async () => {
+  test("without BusyBox, the host's own tools pass the connections on", async ({ cluster, place }) => {
     await site.host.must("docker tag busybox:1.37 kept && docker rmi busybox:1.37");
-    const ended = await scene.run("backup").finally(() => site.host.must("docker tag kept busybox:1.37"));
+    const ended = await cluster.run("backup").finally(() => site.host.must("docker tag kept busybox:1.37"));
     expect(ended.code, said(ended)).toBe(0);
-    expect(await scene.place.objects()).toEqual(scene.objects);
+    expect(await place.objects()).toEqual(cluster.objects);
   });
 });
 
-test("a member that listens only on its own address is backed up", async () => {
+testAlone("a member that listens only on its own address is backed up", async () => {
   const flags = "--listen-client-urls http://10.9.0.9:2379 --advertise-client-urls http://10.9.0.9:2379";
   await site.host.must(`set -e
     docker network create --driver overlay --attachable --subnet 10.9.0.0/24 narrow

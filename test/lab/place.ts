@@ -9,7 +9,7 @@ import { testAuthority } from "../support/test-certificates.ts";
 import { insist, keysOf, memberList, putKeys, untilServing, type Keys, type ListedMember } from "../harness/etcdctl.ts";
 import { faults, fillerKey } from "../harness/faults.ts";
 import { harm, harms } from "../harness/harms.ts";
-import type { WithEtcdctl, WithFiles } from "../harness/place.ts";
+import type { Driver } from "../harness/place.ts";
 import { until, type Ended, type ExecuteOptions } from "./execute.ts";
 import { seenFromHere } from "./fault-places.ts";
 import { labFolder, project } from "./folders.ts";
@@ -38,19 +38,27 @@ export interface PlaceOptions {
   readonly rootByCertificate?: boolean;
 }
 
+export const password = "correct-horse-7";
+/** With a quota that a few writes reach. */
+export const plain = { quotaBytes: 4 << 20 } satisfies PlaceOptions;
+export const secured = { ...plain, tls: true, password, subdirectory: true } satisfies PlaceOptions;
+
 export const volumePath = "/var/lib/etcd";
 export const tlsPath = "/etc/etcd/tls";
 /** With this limit etcd starts, and is OOM-killed before it serves. */
 const tooLittleMiB = 8;
 const limitMs = 300_000;
 
-export abstract class Place<Options extends PlaceOptions = PlaceOptions> implements WithFiles, WithEtcdctl {
+export abstract class Place<Options extends PlaceOptions = PlaceOptions> implements Driver {
   /** The operator's working directory, which is empty at first. */
   readonly folder: string;
   readonly members: readonly string[];
   readonly version: string;
   /** quorate's flag that selects this cluster, with its value. */
   abstract readonly words: readonly string[];
+  /** What `--name` must repeat. */
+  abstract readonly clusterName: string;
+  readonly password: string | undefined;
   protected readonly scheme: "http" | "https";
   readonly lab: Lab;
   readonly host: LabHost;
@@ -63,6 +71,7 @@ export abstract class Place<Options extends PlaceOptions = PlaceOptions> impleme
     this.host = host;
     this.name = name;
     this.options = options;
+    this.password = options.password;
     this.folder = mkdtempSync(join(lab.folder, `${name}-`));
     this.members = Array.from({ length: options.members ?? 3 }, (_, index) => `etcd-${index}`);
     this.version = options.version ?? "3.5.30";

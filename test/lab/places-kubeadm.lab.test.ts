@@ -1,75 +1,47 @@
-/** Repairs on three nodes of kubeadm, without a cluster file. etcdctl, kubectl and the nodes' files judge. */
-import { afterAll, beforeAll, expect, test } from "vitest";
-import { needClients } from "../recovery/real-clients.ts";
+/** Repairs on three nodes of kubeadm, without a cluster file. */
+import { loseData, StaticPods, untilLogged } from "../harness/drivers/static-pods.ts";
+import { makeLeader } from "../harness/etcdctl.ts";
+import { testOn } from "../harness/fixture.ts";
 import { harm } from "../harness/harms.ts";
-import { staticPods } from "./fault-places.ts";
-import type { LabHost } from "./host.ts";
-import { KubeadmCluster, loseData } from "./kubeadm-cluster.ts";
-import { OnTheHost } from "./on-the-host.ts";
-import { slowlyUntil } from "./place.ts";
+import { needClients } from "../recovery/real-clients.ts";
 
 needClients();
+const test = testOn(() => StaticPods.boot());
+const timeout = 900_000;
 
-let cluster: KubeadmCluster;
-const written: string[] = [];
-
-beforeAll(async () => {
-  cluster = await KubeadmCluster.boot();
-}, 1_800_000);
-afterAll(() => cluster?.lab.destroy());
-
-const fix = ["doctor", "--sample", "0.5", "--fix", "--yes", "--name", "etcd"];
-
-const digestsOf = (node: LabHost): Promise<string> =>
-  node.must("find /etc/kubernetes -type f -printf '%m %u:%g ' -exec sha256sum {} ';' | sort -k 4");
-
-async function write(name: string): Promise<void> {
-  await cluster.write(name);
-  written.push(name);
-}
-
-function untilLogged(node: LabHost, text: string): Promise<void> {
-  const isLogged = `grep -rq '${text}' /var/log/pods/kube-system_etcd-*`;
-  return slowlyUntil(`etcd to log "${text}"`, async () => (await node.exec(isLogged)).code === 0);
-}
-
-async function expectRepaired(harmAndRepair: () => Promise<void>): Promise<void> {
-  const { nodes } = cluster;
-  const before = await Promise.all(nodes.map(digestsOf));
-  await harmAndRepair();
-  expect(await Promise.all(nodes.map(digestsOf))).toEqual(before);
-  await cluster.expectEverywhere(written);
-  for (const node of nodes) {
-    expect(await cluster.voters(node)).toEqual(nodes.map(({ name }) => name));
-    const keys = await cluster.etcdctl(node, "get", "/registry/configmaps/shop/", "--prefix", "--keys-only");
-    expect(keys.split("\n")).toEqual(
-      expect.arrayContaining(written.map((name) => `/registry/configmaps/shop/${name}`)),
-    );
-  }
-}
-
-test("a damaged database of a node that has joined is repaired on that node", async () => {
-  const [, node] = cluster.nodes;
-  const here = await OnTheHost.of(node);
-  await write("before-damage");
-  await expectRepaired(async () => {
-    await harm(staticPods, "database overwritten", [node]);
+test(
+  "a damaged database of a node that has joined is repaired on that node",
+  { timeout },
+  async ({ cluster, place }) => {
+    const [, node] = place.nodes;
+    cluster.terminal = await place.terminalOn(node);
+    await place.create("before-damage");
+    await harm(place, "database overwritten", [node.name]);
     await untilLogged(node, "invalid database");
-    await write("during-damage");
-    await here.must(fix.join(" "));
-  });
-}, 900_000);
+    await place.create("during-damage");
+    await cluster.write();
+    const ended = await cluster.fix("--name", "etcd");
+    await place.expectEverywhere(["before-damage", "during-damage"]);
+    await cluster.expectRepaired(ended);
+  },
+);
 
-test("the first node, which has lost its data and bootstrapped an empty cluster, is repaired over ssh", async () => {
-  const [first, , third] = cluster.nodes;
-  // A new leader would know nothing of its former log. Only a leader accepts this request.
-  const listed = (await cluster.etcdctl(third, "member", "list")).split("\n").map((line) => line.split(", "));
-  await cluster.etcdctl(first, "move-leader", listed.find(([, , name]) => name === third.name)?.[0] ?? "");
-  await write("before-loss");
-  await expectRepaired(async () => {
+test(
+  "the first node, which has lost its data and bootstrapped an empty cluster, is repaired over ssh",
+  { timeout },
+  async ({ cluster, place }) => {
+    const [first, , third] = place.nodes;
+    await makeLeader(place, third.name);
+    await place.create("before-loss");
     await loseData(first);
     // Its empty cluster has the IDs of the real one, so it crashes when the leader reaches it.
     await untilLogged(first, "is out of range");
-    await cluster.must(...fix, ...cluster.nodes.flatMap(({ address }) => ["--ssh", `root@${address}`]));
-  });
-}, 900_000);
+    const ended = await cluster.fix(
+      "--name",
+      "etcd",
+      ...place.nodes.flatMap(({ address }) => ["--ssh", `root@${address}`]),
+    );
+    await place.expectEverywhere(["before-damage", "during-damage", "before-loss"]);
+    await cluster.expectRepaired(ended);
+  },
+);

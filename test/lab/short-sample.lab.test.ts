@@ -1,16 +1,15 @@
 /** doctor's short sample of a healthy cluster whose hosts are named with --ssh. */
-import { afterAll, expect, test } from "vitest";
+import { expect } from "vitest";
 import type { Examination } from "../../src/jobs/doctor/examination.ts";
-import { SetUpCluster } from "./set-ups/cluster.ts";
+import { Units } from "../harness/drivers/units.ts";
+import { testOn } from "../harness/fixture.ts";
 import { kubespray } from "./set-ups/on-hosts.ts";
-import { Shell } from "./set-ups/shell.ts";
 
-const cluster = await SetUpCluster.of(kubespray);
-afterAll(() => cluster.destroy());
+const test = testOn(() => Units.of(kubespray));
 
-test("it ends early, and has read each host and its log", async () => {
+test("it ends early, and has read each host and its log", async ({ cluster }) => {
   async function examined(): Promise<unknown> {
-    const { stdout } = await Shell.ofOperator(cluster).quorate("doctor", "--json");
+    const { stdout } = await cluster.run("doctor", "--json");
     const { diagnosis, sample } = JSON.parse(stdout) as Examination;
     const unseen = diagnosis.notSeen.filter(({ kind }) => kind === "host" || kind === "log");
     return { state: diagnosis.state, endedEarly: sample?.endedEarly, unseen };

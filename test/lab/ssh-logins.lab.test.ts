@@ -1,25 +1,24 @@
 /** Hosts whose firewall rejects the sixth SSH connection, as `ufw limit ssh` does. The tests build on each other. */
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { afterAll, expect, test } from "vitest";
+import { expect } from "vitest";
 import { withAccess } from "../../src/adapters/host/access.ts";
 import { isProhibited } from "../../src/adapters/host/ssh/prohibition.ts";
 import { openSshShell } from "../../src/adapters/host/ssh/ssh-host.ts";
 import type { SshTarget } from "../../src/adapters/host/ssh/ssh-target.ts";
 import { openTunnel } from "../../src/adapters/host/ssh/tunnel.ts";
 import { faults } from "../harness/faults.ts";
-import { Scene } from "../truth/catalogue/proof.ts";
+import { beforeFault } from "../harness/repairs.ts";
 import { must } from "./execute.ts";
 import { inside, namespaceOf } from "./network.ts";
-import { said } from "./operator.ts";
-import { SetUpCluster } from "./set-ups/cluster.ts";
+import { said } from "../harness/place.ts";
+import { Units } from "../harness/drivers/units.ts";
+import { testOn } from "../harness/fixture.ts";
 import { kubespray } from "./set-ups/on-hosts.ts";
-import { Shell } from "./set-ups/shell.ts";
 
-const cluster = await SetUpCluster.of(kubespray);
-afterAll(() => cluster.destroy());
-const { hosts } = cluster.lab;
-const shell = Shell.ofOperator(cluster);
+const units = await Units.of(kubespray);
+const test = testOn(() => Promise.resolve(units));
+const { hosts } = units.lab;
 
 /** The allowance does not return during a test, so a slow machine makes none easier. */
 async function allowLogins(count: number): Promise<void> {
@@ -33,30 +32,31 @@ async function allowLogins(count: number): Promise<void> {
 const acceptedLogins = (): Promise<number[]> =>
   Promise.all(hosts.map(async (host) => (await host.must("journalctl -o cat")).split("Accepted publickey").length - 1));
 
-test("`doctor --fix` repairs two damaged members with two logins on each host, and leaves no session", async () => {
-  await new Scene(cluster).expectRepaired(async () => {
-    await faults["a lost quorum"].stage(cluster, cluster.members.slice(1));
-    const status = async (): Promise<string> => said(await cluster.etcdctl("etcd1", ["endpoint", "status"]));
-    await expect.poll(status, { timeout: 60_000, interval: 500 }).toContain("no leader");
-    await allowLogins(5);
-    const before = await acceptedLogins();
-    const ended = await shell.quorate("doctor", "--sample", "0.5", "--fix", "--yes", "--name", "etcd");
-    expect(ended.code, said(ended)).toBe(0);
-    expect(await acceptedLogins()).toEqual(before.map((count) => count + 2));
-    return ended.code;
-  }, false);
+test("`doctor --fix` repairs two damaged members with two logins on each host, and leaves no session", async ({
+  cluster,
+  place,
+}) => {
+  await beforeFault(cluster);
+  await faults["a lost quorum"].stage(place, place.members.slice(1));
+  const status = async (): Promise<string> => said(await place.etcdctl("etcd1", ["endpoint", "status"]));
+  await expect.poll(status, { timeout: 60_000, interval: 500 }).toContain("no leader");
+  await allowLogins(5);
+  const before = await acceptedLogins();
+  const ended = await cluster.fix("--name", "etcd");
+  expect(await acceptedLogins(), said(ended)).toEqual(before.map((count) => count + 2));
+  await cluster.expectRepaired(ended);
   for (const host of hosts)
     await expect.poll(() => host.must("ss -Htn state established sport = :22"), { timeout: 30_000 }).toBe("");
 });
 
-test("an sshd that allows one session for each login is reached too", async () => {
+test("an sshd that allows one session for each login is reached too", async ({ cluster }) => {
   await allowLogins(100);
   for (const host of hosts) await host.must("sed -i '1i MaxSessions 1' /etc/ssh/sshd_config && systemctl restart ssh");
-  const ended = await shell.quorate("backup", "--vault", "v");
+  const ended = await cluster.run("backup", "--vault", "v");
   expect(ended.code, said(ended)).toBe(0);
 });
 
-const first = cluster.hostOf("etcd1");
+const first = units.hostOf("etcd1");
 const target: SshTarget = {
   kind: "ssh",
   host: first.address,
@@ -68,10 +68,10 @@ const target: SshTarget = {
   become: "none",
 };
 const options = {
-  program: join(cluster.lab.folder, "ssh-in-lab"),
-  environment: { ...process.env, ...cluster.lab.env },
+  program: join(units.lab.folder, "ssh-in-lab"),
+  environment: { ...process.env, ...units.lab.env },
 };
-writeFileSync(options.program, `#!/bin/sh\nexec ${inside(cluster.lab.name, ["ssh"]).join(" ")} "$@"\n`, {
+writeFileSync(options.program, `#!/bin/sh\nexec ${inside(units.lab.name, ["ssh"]).join(" ")} "$@"\n`, {
   mode: 0o700,
 });
 
@@ -100,9 +100,9 @@ test("a later tunnel adds its port to the same login", async () => {
   });
 });
 
-test("a refusal right after a login is not blamed on a stopped sshd", async () => {
+test("a refusal right after a login is not blamed on a stopped sshd", async ({ cluster }) => {
   await allowLogins(1);
-  const printed = said(await shell.quorate("doctor", "--sample", "0.5")).replace(/\s+/g, " ");
+  const printed = said(await cluster.run("doctor", "--sample", "0.5")).replace(/\s+/g, " ");
   expect(printed).toContain("right after it has accepted a login");
   expect(printed).not.toContain("start sshd");
 });

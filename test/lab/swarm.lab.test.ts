@@ -1,7 +1,9 @@
 /** A stack of Swarm on one host, in an overlay network to which that host has no route. etcdctl judges. */
-import { afterAll, describe, expect, test } from "vitest";
+import { afterAll, describe, expect, test as testAlone } from "vitest";
 import { needClients } from "../recovery/real-clients.ts";
-import { said, Scene } from "./anywhere.ts";
+import { testOn } from "../harness/fixture.ts";
+import { setAsideOf } from "../harness/judge.ts";
+import { said } from "../harness/place.ts";
 import { createDockerLab, swarmImage } from "./by-docker.ts";
 import { slowlyUntil } from "./place.ts";
 
@@ -20,36 +22,35 @@ const running = async (): Promise<string[]> =>
     .sort();
 
 describe("one service for each member", () => {
-  const scene = new Scene(
-    () => site.stack("etcd"),
-    ({ name }) => name,
-  );
+  const test = testOn(() => site.stack("etcd"));
 
-  test("it is found under the name of its stack, of a service and of a task, and leaves no helper", async () => {
+  test("it is found under the name of its stack, of a service and of a task, and leaves no helper", async ({
+    cluster,
+    place,
+  }) => {
     for (const name of ["etcd", "etcd_etcd-1", (await running())[2]!]) {
-      const ended = await scene.place.quorate(["status", "--container", name]);
+      const ended = await place.quorate(["status", "--container", name]);
       expect(said(ended)).toContain("Swarm stack etcd");
       expect(ended.stdout).toContain("3 of 3 voters serve");
     }
-    expect(await scene.faults()).toEqual([]);
-    expect(await scene.place.objects()).toEqual(scene.objects);
+    expect(await cluster.findings()).toEqual([]);
+    expect(await place.objects()).toEqual(cluster.objects);
   });
 
-  test("a backup is restored after Swarm has replaced every task", async () => {
-    await scene.must("backup");
-    await scene.place.putKeys(3, "later");
+  test("a backup is restored after Swarm has replaced every task", async ({ cluster, place }) => {
+    await cluster.must("backup");
+    await place.putKeys(3, "later");
     const before = await running();
-    await scene.place.reapply();
+    await place.reapply();
     expect((await running()).filter((name) => before.includes(name))).toEqual([]);
-    await scene.expectWhole(await scene.must("restore", "--yes"));
+    await cluster.expectWhole(await cluster.must("restore", "--yes"));
   });
 
-  test("`doctor --fix` repairs a member whose tasks Swarm keeps replacing", async () => {
-    await scene.place.damageDatabase("etcd-2");
-    const ended = await scene.fix();
-    await scene.expectWhole(ended);
-    expect(ended.code, said(ended)).toBe(0);
-    expect(await scene.setAsideOn("etcd-2")).not.toBe("");
+  test("`doctor --fix` repairs a member whose tasks Swarm keeps replacing", async ({ cluster, place }) => {
+    await place.damageDatabase("etcd-2");
+    const ended = await cluster.fix();
+    await cluster.expectRepaired(ended);
+    expect(setAsideOf(place, "etcd-2")).not.toEqual([]);
   });
 
   test("a rollback after the repair does not return to its stop", async () => {
@@ -58,8 +59,11 @@ describe("one service for each member", () => {
     expect(previous).not.toContain("stopped-by-quorate");
   });
 
-  test("a recovery that is killed while a service is stopped is finished by the next one", async () => {
-    await scene.place.loseQuorum();
+  test("a recovery that is killed while a service is stopped is finished by the next one", async ({
+    cluster,
+    place,
+  }) => {
+    await place.loseQuorum();
     const held =
       "docker service inspect --format '{{json .Spec}}' $(docker service ls -q) | grep -q stopped-by-quorate";
     const run = `${quorate} recover --container etcd --yes --name etcd`;
@@ -67,50 +71,52 @@ describe("one service for each member", () => {
       `${run} >/root/killed.txt 2>&1 & until ${held}; do kill -0 $! || exit; sleep 0.2; done; kill -KILL $!`,
     );
     expect((await host.exec(held)).code).toBe(0);
-    const ended = await scene.must("recover", "--yes", "--name", "etcd");
+    const ended = await cluster.must("recover", "--yes", "--name", "etcd");
     const helpers = "docker ps --all --quiet --filter label=quorate=helper";
     await slowlyUntil("the helpers of the killed runs to end", async () => (await host.must(helpers)) === "");
-    await scene.expectWhole(ended);
+    await cluster.expectWhole(ended);
   });
 
-  test("a member whose containers are not found is asked through another, and a restore needs its host", async () => {
+  test("a member whose containers are not found is asked through another, and a restore needs its host", async ({
+    cluster,
+    place,
+  }) => {
     // Its containers pass for those of kubelet, so that it is as unknown here as a task on another node.
     await host.must("docker service update --quiet --container-label-add io.kubernetes.pod.name=x etcd_etcd-2");
-    await scene.place.untilServing();
-    expect((await scene.must("status")).stdout).toContain("3 of 3 voters serve");
-    await scene.must("backup");
+    await place.untilServing();
+    expect((await cluster.must("status")).stdout).toContain("3 of 3 voters serve");
+    await cluster.must("backup");
     const before = await running();
-    expect(said(await scene.run("restore", "--yes"))).toContain("E_NEEDS_HOSTS");
+    expect(said(await cluster.run("restore", "--yes"))).toContain("E_NEEDS_HOSTS");
     expect(await running()).toEqual(before);
     await host.must("docker service update --quiet --container-label-rm io.kubernetes.pod.name etcd_etcd-2");
-    await scene.place.untilServing();
+    await place.untilServing();
   });
 
-  test("a stop that would not work is refused before any change, and the advised step lets it work", async () => {
+  test("a stop that would not work is refused before any change, and the advised step lets it work", async ({
+    cluster,
+  }) => {
     await host.must("docker service update --detach --update-order start-first etcd_etcd-1");
     const before = await running();
-    const refused = await scene.run("rebuild", "etcd-1", "--force", "--yes");
+    const refused = await cluster.run("rebuild", "etcd-1", "--force", "--yes");
     expect(said(refused)).toContain("E_STOP_EFFECT");
     expect(await running()).toEqual(before);
     await host.must(/`(docker [^`]+)`/.exec(said(refused))![1]!);
-    await scene.expectWhole(await scene.must("rebuild", "etcd-1", "--force", "--yes"));
+    await cluster.expectWhole(await cluster.must("rebuild", "etcd-1", "--force", "--yes"));
   });
 });
 
 describe("certificates in the secrets of Swarm", () => {
-  const scene = new Scene(
-    () => site.stack("secure", { tls: true }),
-    ({ name }) => name,
-  );
+  const test = testOn(() => site.stack("secure", { tls: true }));
 
-  test("they are read from a task that runs, also for the repair of the first member", async () => {
-    await scene.must("backup");
-    await scene.place.damageDatabase("etcd-0");
-    await scene.expectWhole(await scene.must("recover", "--yes"));
+  test("they are read from a task that runs, also for the repair of the first member", async ({ cluster, place }) => {
+    await cluster.must("backup");
+    await place.damageDatabase("etcd-0");
+    await cluster.expectWhole(await cluster.must("recover", "--yes"));
   });
 });
 
-test("a service with three replicas is not restored, and the printed steps restore it", async () => {
+testAlone("a service with three replicas is not restored, and the printed steps restore it", async () => {
   const slot = "kv-{{.Task.Slot}}";
   const cluster = [1, 2, 3].map((index) => `kv-${index}=http://kv-${index}:2380`).join(",");
   await host.must(`docker service create --quiet --no-resolve-image --name kv --replicas 3 --endpoint-mode dnsrr \\

@@ -1,19 +1,17 @@
-/** A set-up that runs in a lab of its own, as a place of the catalogue of faults. */
-import { existsSync } from "node:fs";
+/** The driver for members on three hosts, under units or an engine that their owner has set up. */
 import { mkdir, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
+import { expect } from "vitest";
 import { etcdFolder } from "../../support/etcd-binaries.ts";
-import { untilServing } from "../../harness/etcdctl.ts";
-import type { OwnedPlace } from "../../harness/place.ts";
-import { memberCertificate, tutorialCertificates, type TutorialFiles } from "../by-hand.ts";
-import { must, type Ended } from "../execute.ts";
-import type { LabHost } from "../host.ts";
-import { createLab, type Lab } from "../lab.ts";
-import { slowlyUntil } from "../place.ts";
-import type { SetUp } from "./set-up.ts";
-
-/** The PATH of the operator's commands. */
-export const operatorPath = "/usr/bin:/bin";
+import { untilServing } from "../etcdctl.ts";
+import type { Answer, Driver, Terminal, WithSettings, WithStop } from "../place.ts";
+import { onHost, operatorPath, overSsh } from "./terminals.ts";
+import { memberCertificate, tutorialCertificates, type TutorialFiles } from "../../lab/by-hand.ts";
+import { must, type Ended, type ExecuteOptions } from "../../lab/execute.ts";
+import type { LabHost } from "../../lab/host.ts";
+import { createLab, type Lab } from "../../lab/lab.ts";
+import { slowlyUntil } from "../../lab/place.ts";
+import type { SetUp } from "../../lab/set-ups/set-up.ts";
 
 /** Units and drop-ins below /run take effect as those below /etc do. */
 const watched = ["/etc", "/run/systemd/system", "/run/systemd/system.control"];
@@ -25,15 +23,16 @@ done`;
 
 const linesOf = (text: string): string[] => text.split("\n").filter(Boolean);
 
-export class SetUpCluster implements OwnedPlace {
+export class Units implements Driver, WithStop, WithSettings {
+  /** `--ssh` for each host. */
+  readonly words: readonly string[];
   readonly members: readonly string[];
   /** The operator's home and working directory, which is empty at first. */
   readonly operatorHome: string;
-  /** Each command of quorate, with all that it printed. */
-  readonly transcript: string[] = [];
   readonly lab: Lab;
   readonly setUp: SetUp;
   private readonly certificates: TutorialFiles | undefined;
+  readonly #terminal: Terminal;
 
   /** @param certificates those of etcdctl, if the set-up has TLS */
   private constructor(lab: Lab, setUp: SetUp, certificates: TutorialFiles | undefined) {
@@ -42,14 +41,16 @@ export class SetUpCluster implements OwnedPlace {
     this.certificates = certificates;
     this.members = setUp.members;
     this.operatorHome = join(lab.folder, "home");
+    this.#terminal = overSsh(lab, this.operatorHome);
+    this.words = this.#terminal.words;
   }
 
   /** Resolves when all members serve. The CA's key is deleted before they are installed. */
-  static async of(setUp: SetUp): Promise<SetUpCluster> {
+  static async of(setUp: SetUp): Promise<Units> {
     const lab = await createLab({ containers: setUp.engine !== undefined });
     try {
       const issued = setUp.tls ? await issueCertificates(lab) : undefined;
-      const cluster = new SetUpCluster(lab, setUp, issued?.ofClient);
+      const cluster = new Units(lab, setUp, issued?.ofClient);
       await mkdir(cluster.operatorHome);
       // An attempt to download fails at once, and on the host itself.
       for (const { root } of lab.hosts) await writeFile(join(root, "etc/resolv.conf"), "nameserver 127.0.0.1\n");
@@ -59,6 +60,7 @@ export class SetUpCluster implements OwnedPlace {
         return files;
       });
       await untilServing(cluster);
+      expect(await cluster.#programsAtHand(), "what quorate must do without").toEqual([]);
       return cluster;
     } catch (problem) {
       await lab.destroy();
@@ -66,14 +68,18 @@ export class SetUpCluster implements OwnedPlace {
     }
   }
 
-  destroy(): Promise<void> {
+  remove(): Promise<void> {
     return this.lab.destroy();
   }
 
-  memberAt(index: number): string {
-    const member = this.members[index];
-    if (member === undefined) throw new Error(`the set-up has no member ${index}`);
-    return member;
+  /** On the operator's machine, without a cluster file or a source of etcd. */
+  quorate(args: readonly string[], options?: ExecuteOptions): Promise<Answer> {
+    return this.#terminal.quorate(args, options);
+  }
+
+  /** Root's terminal on the member's host, which has only the etcd of the set-up. */
+  terminalOn(member: string): Promise<Terminal> {
+    return onHost(this.hostOf(member));
   }
 
   hostOf(member: string): LabHost {
@@ -120,39 +126,31 @@ export class SetUpCluster implements OwnedPlace {
     await this.#onHosts(this.members, `${this.setUp.edit(flag, value)} && ${stop} && ${startEdited}`);
   }
 
-  async ownersFiles(): Promise<Readonly<Record<string, string>>> {
+  /** The owner's files and definitions, and every file that could be a cluster file. */
+  async objects(): Promise<readonly string[]> {
     const paths = `$(ls -d ${[...watched, ...this.setUp.files].join(" ")} 2>/dev/null)`;
     const script = `find ${paths} -printf '%p %y %m %u:%g %l\\n'
       find ${paths} -type f -exec sha256sum {} + | awk '{ print $2, $1 }'
       ${this.setUp.supervisor.definition}`;
-    const found: Record<string, string> = {};
-    for (const line of await this.#linesOfHosts(script)) {
-      const [host, name, ...value] = line.trim().split(" ");
-      const key = `${host} ${name}`;
-      found[key] = [found[key] ?? [], value].flat().join(" ");
-    }
-    return found;
+    return [...(await this.#linesOfHosts(script)), ...(await this.#clusterFiles())].sort();
   }
 
   /** No set-up has a YAML file, so every one counts. */
-  async clusterFiles(): Promise<readonly string[]> {
+  async #clusterFiles(): Promise<readonly string[]> {
     const yaml = ["(", "-name", "*.yaml", "-o", "-name", "*.yml", ")", "-not", "-path", "*/opt/quorate/*"];
     const written = [this.operatorHome, ...this.lab.hosts.map(({ folder }) => join(folder, "disk"))];
     const inMemory = await this.#linesOfHosts("find /run /tmp -name '*.yaml' -o -name '*.yml' 2>/dev/null; true");
     return [...linesOf(await must(["find", ...written, "-ignore_readdir_race", ...yaml])), ...inMemory];
   }
 
-  /** A lab has no route to a download. */
-  async aidsAtHand(): Promise<readonly string[]> {
-    const caKey = this.certificates?.caKey;
+  /** Copies of etcd that quorate could find beside the members' own. A lab has no route to a download. */
+  async #programsAtHand(): Promise<readonly string[]> {
     return [
-      ...(caKey !== undefined && existsSync(caKey) ? [caKey] : []),
       ...linesOf(await must(["sh", "-c", programsOnPath], { env: { PATH: operatorPath } })),
       ...(this.setUp.engine === undefined ? [] : await this.#linesOfHosts(programsOnPath)),
     ];
   }
 
-  /** The end of each member's output, for the report of a failure. */
   async lastOutput(): Promise<string> {
     return (await this.#linesOfHosts(`${this.setUp.supervisor.output} 2>&1 | cut -c 1-400`)).join("\n");
   }

@@ -1,4 +1,0 @@
-import { faultsOn } from "../truth/catalogue/proof.ts";
-import { podmanUnit } from "./set-ups/in-containers.ts";
-
-faultsOn(podmanUnit);
