@@ -18,6 +18,8 @@ interface Node {
   readonly memberState?: State;
   readonly newState?: State;
   readonly helperImage?: string;
+  /** Its pods have requested all of its CPU. */
+  readonly isFull?: boolean;
   /** Why admission refuses a pod with this image. */
   readonly refusalOf?: (image: string) => string | undefined;
 }
@@ -49,7 +51,9 @@ function clusterOn(node: Node) {
     if (verb === "create" && !args.includes("--dry-run=server")) {
       const pod = JSON.parse(input) as Pod;
       created.push(pod);
-      pods.set(`pod/${pod.metadata.name}`, started(pod, newState));
+      const isRejected = node.isFull === true && !JSON.stringify(pod).includes('"cpu":"0"');
+      const rejected: Pod = { ...pod, status: { phase: "Failed", reason: "OutOfcpu" } };
+      pods.set(`pod/${pod.metadata.name}`, isRejected ? rejected : started(pod, newState));
     }
     if (verb !== "exec") return input;
     const label = args[0] === "etcd-0" ? ofMember : ofNewPod;
@@ -65,6 +69,15 @@ function clusterOn(node: Node) {
       .map((pod) => pod.spec.containers[0]?.securityContext?.seLinuxOptions?.level ?? "none");
   return { member: { pod: defined, container }, pods, created, helper, levelsOnVolume };
 }
+
+test("on a node whose CPU is all requested, the helper is created again without requests", async () => {
+  const { helper, created } = clusterOn({ isFull: true, ofMember: "unconfined", ofNewPod: "unconfined" });
+  await helper().start();
+  expect(created.map(({ spec }) => spec.containers[0])).toMatchObject([
+    { resources: { requests: { cpu: "10m" } } },
+    { resources: { requests: { cpu: "0" } } },
+  ]);
+}, 20_000);
 
 describe("under SELinux", () => {
   const ofNewPod = labelWith("s0:c8,c9");
