@@ -1,7 +1,4 @@
-/**
- * After a backup, the laptop removes a user and replaces a password. Each test goes on from the one before it.
- * @module-tag promise/present-users
- */
+/** After a backup, the laptop removes a user and replaces a password. Each test goes on from the one before it. */
 import { execFileSync } from "node:child_process";
 import { rmSync } from "node:fs";
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from "vitest";
@@ -53,15 +50,19 @@ test("an export of the replaced password writes nothing", async () => {
   expect(() => exportedLogin(colleague, "patroni")).toThrow("ENOENT");
 });
 
-test("a restore on another machine keeps the users of the running cluster, and names each difference", async () => {
-  const printed = await colleague.ends(0, "restore", "--yes");
-  expect(printed).toMatch(/by-hand is only in the backup.*gone is only in the backup.*patroni has another password/);
-  expect(printed).toContain("--auth-from-backup");
-  await expectPresentLogins();
-  expect(await admits(cluster, "by-hand", "first")).toBe(false);
-  expect(await authRevisionOf(cluster)).toBe(authRevision);
-  expect(await colleague.json("plan")).toMatchObject({ stages: [] });
-});
+test(
+  "a restore on another machine keeps the users of the running cluster, and names each difference",
+  { tags: ["promise/present-users"] },
+  async () => {
+    const printed = await colleague.ends(0, "restore", "--yes");
+    expect(printed).toMatch(/by-hand is only in the backup.*gone is only in the backup.*patroni has another password/);
+    expect(printed).toContain("--auth-from-backup");
+    await expectPresentLogins();
+    expect(await admits(cluster, "by-hand", "first")).toBe(false);
+    expect(await authRevisionOf(cluster)).toBe(authRevision);
+    expect(await colleague.json("plan")).toMatchObject({ stages: [] });
+  },
+);
 
 test("those in the database of a stopped member count too, also for a file that names no user", async () => {
   cluster.share(await fileWithoutAuth(cluster));

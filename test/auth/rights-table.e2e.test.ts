@@ -1,7 +1,4 @@
-/**
- * The table of SECURITY.md: what each certificate of a cluster from `init` may do. etcdctl judges.
- * @module-tag promise/rights
- */
+/** The table of SECURITY.md: what each certificate of a cluster from `init` may do. etcdctl judges. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
@@ -33,7 +30,14 @@ function tableOf(head: string): [string, string[]][] {
 const secret = "/registry/secrets/default/token";
 const isRefusal = /permission denied|user (name )?not found|user name is empty/;
 
-describe.each(versions)("etcd %s", { timeout: 240_000 }, (version) => {
+describe.each(versions.slice(0, -1))("etcd %s", { timeout: 240_000 }, (version) => {
+  testTables(version);
+});
+describe.each(versions.slice(-1))("etcd %s", { tags: ["promise/rights"], timeout: 240_000 }, (version) => {
+  testTables(version);
+});
+
+function testTables(version: (typeof versions)[number]): void {
   const cluster = new HandedCluster();
   const records = (...path: string[]): string => cluster.at(".quorate", "trial", ...path);
   const pair = (directory: string, name: string): string[] => [
@@ -137,4 +141,4 @@ describe.each(versions)("etcd %s", { timeout: 240_000 }, (version) => {
     for (const login of holders[holder]!.logins())
       expect([await may(login, "get", secret), await may(login, "del", secret)]).toEqual([reads, writes]);
   });
-});
+}

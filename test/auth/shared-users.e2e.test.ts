@@ -1,7 +1,4 @@
-/**
- * What one machine knows of users and their passwords holds on the others.
- * @module-tag promise/present-users
- */
+/** What one machine knows of users and their passwords holds on the others. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test, vi } from "vitest";

@@ -1,7 +1,4 @@
-/**
- * Restores local members with real etcd.
- * @module-tag promise/restore
- */
+/** Restores local members with real etcd. */
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
@@ -47,28 +44,36 @@ describe("quorate restore", () => {
     expect(kept()).toBe(0);
   });
 
-  test.each(oneOf(30, everyPoint(boundaries)))("continues after kill -9 at boundary %i", async (at) => {
-    const before = kept();
-    await site.put("k/later");
-    expect((await site.killedAt(at, "restore", "--yes")).code).toBe(255);
-    expect(said(await site.quorate("up", "--yes"))).toMatch(/E_UNFINISHED|Nothing to do/);
-    await site.must("restore", "--yes", "--json");
-    expect([kept(), await site.keys("k/")]).toEqual([before + 1, ["k/before"]]);
-    await site.must("plan");
-  });
+  test.each(oneOf(30, everyPoint(boundaries)))(
+    "continues after kill -9 at boundary %i",
+    { tags: ["promise/restore"] },
+    async (at) => {
+      const before = kept();
+      await site.put("k/later");
+      expect((await site.killedAt(at, "restore", "--yes")).code).toBe(255);
+      expect(said(await site.quorate("up", "--yes"))).toMatch(/E_UNFINISHED|Nothing to do/);
+      await site.must("restore", "--yes", "--json");
+      expect([kept(), await site.keys("k/")]).toEqual([before + 1, ["k/before"]]);
+      await site.must("plan");
+    },
+  );
 
-  test("is undone after the new members have served, and keeps their data too", async () => {
-    await site.put("k/later");
-    const script = readFileSync(join(dirname(site.dataOf("m0")), "run"), "utf8");
-    expect((await site.killedAt(boundaries - 13, "restore", "--yes")).code).toBe(255);
-    expect(await site.keys("k/")).toEqual(["k/before"]);
-    expect((await site.must("restore", "--undo", "--yes")).stdout).toContain("the revision goes back");
-    expect(await site.keys("k/")).toEqual(["k/before", "k/later"]);
-    expect(readFileSync(join(dirname(site.dataOf("m0")), "run"), "utf8")).toBe(script);
-    expect(readdirSync(dirname(site.dataOf("m0"))).filter((name) => name.endsWith("-undone"))).toHaveLength(1);
-    await site.must("plan");
-    expect(said(await site.quorate("restore", "--undo", "--yes"))).toContain("E_RESTORE_UNDO");
-  });
+  test(
+    "is undone after the new members have served, and keeps their data too",
+    { tags: ["promise/restore"] },
+    async () => {
+      await site.put("k/later");
+      const script = readFileSync(join(dirname(site.dataOf("m0")), "run"), "utf8");
+      expect((await site.killedAt(boundaries - 13, "restore", "--yes")).code).toBe(255);
+      expect(await site.keys("k/")).toEqual(["k/before"]);
+      expect((await site.must("restore", "--undo", "--yes")).stdout).toContain("the revision goes back");
+      expect(await site.keys("k/")).toEqual(["k/before", "k/later"]);
+      expect(readFileSync(join(dirname(site.dataOf("m0")), "run"), "utf8")).toBe(script);
+      expect(readdirSync(dirname(site.dataOf("m0"))).filter((name) => name.endsWith("-undone"))).toHaveLength(1);
+      await site.must("plan");
+      expect(said(await site.quorate("restore", "--undo", "--yes"))).toContain("E_RESTORE_UNDO");
+    },
+  );
 
   test("finds a setting with which etcd does not start, before any member stops", async () => {
     const before = site.process("m0")?.pid;
@@ -89,9 +94,9 @@ describe("quorate restore", () => {
 
   test("drops the alarms of the backup, and keeps the revision on request", async () => {
     const [url = ""] = site.urls();
-    const header = () => site.at(url, async ({ maintenance }) => (await maintenance.status()).header);
+    const header = () => site.withClient(url, async ({ maintenance }) => (await maintenance.status()).header);
     const { memberId = 0n, revision } = (await header()) ?? {};
-    await site.at(url, ({ maintenance }) => maintenance.activateAlarm(memberId, AlarmType.NOSPACE));
+    await site.withClient(url, ({ maintenance }) => maintenance.activateAlarm(memberId, AlarmType.NOSPACE));
     await site.must("backup");
     await site.must("restore", "--yes", "--bump-revision", "0", "--no-fence");
     expect((await header())?.revision).toBe(revision);

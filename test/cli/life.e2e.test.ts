@@ -1,4 +1,3 @@
-/** @module-tag promise/local-cluster */
 import { existsSync, readdirSync, readFileSync, rmSync, statSync } from "node:fs";
 import { appendFile, writeFile } from "node:fs/promises";
 import { execFileSync } from "node:child_process";
@@ -20,7 +19,7 @@ describe.each(onVersion("3.5.30"))("three members of etcd %s on this machine", (
   });
   afterAll(() => operator.leave());
 
-  test("`plan` shows the changes, and makes none", async () => {
+  test("`plan` shows the changes, and makes none", { tags: ["promise/local-cluster"] }, async () => {
     const ended = await operator.quorate("plan");
     expect(ended.code, said(ended)).toBe(2);
     expect(ended.stdout).toContain("start the first member");
@@ -34,25 +33,29 @@ describe.each(onVersion("3.5.30"))("three members of etcd %s on this machine", (
     expect(existsSync(memberFile("run"))).toBe(false);
   });
 
-  test("`up --yes` starts three healthy members, and reports them as etcdctl does", async () => {
-    const ended = await operator.quorate("up", "--yes");
-    expect(ended.code, said(ended)).toBe(0);
-    expect(ended.stdout.match(healthLines), said(ended)).toHaveLength(3);
-    expect(ended.stdout).toContain("quorate stop");
-    expect(ended.stdout).toContain("write .quorate/trial/members/MEMBER/run");
-    const lines = (ended.stdout + ended.stderr).trimEnd().split("\n").length;
-    const ofAuthentication = 11;
-    expect(ended.stdout).toContain("enable authentication");
-    expect(lines, said(ended)).toBeLessThanOrEqual(35 + ofAuthentication);
-  });
+  test(
+    "`up --yes` starts three healthy members, and reports them as etcdctl does",
+    { tags: ["promise/local-cluster"] },
+    async () => {
+      const ended = await operator.quorate("up", "--yes");
+      expect(ended.code, said(ended)).toBe(0);
+      expect(ended.stdout.match(healthLines), said(ended)).toHaveLength(3);
+      expect(ended.stdout).toContain("quorate stop");
+      expect(ended.stdout).toContain("write .quorate/trial/members/MEMBER/run");
+      const lines = (ended.stdout + ended.stderr).trimEnd().split("\n").length;
+      const ofAuthentication = 11;
+      expect(ended.stdout).toContain("enable authentication");
+      expect(lines, said(ended)).toBeLessThanOrEqual(35 + ofAuthentication);
+    },
+  );
 
-  test("`plan` has nothing to do", async () => {
+  test("`plan` has nothing to do", { tags: ["promise/local-cluster"] }, async () => {
     const ended = await operator.quorate("plan");
     expect(ended.code, said(ended)).toBe(0);
     expect(ended.stdout).toBe("Nothing to do: trial is as the file says.\n");
   });
 
-  test("a second `up` has nothing to do, and changes no file", async () => {
+  test("a second `up` has nothing to do, and changes no file", { tags: ["promise/local-cluster"] }, async () => {
     const before = filesBelow(operator.folder);
     const ended = await operator.quorate("up", "--yes");
     expect(ended.code, said(ended)).toBe(0);

@@ -78,28 +78,36 @@ describe(clusters.tutorial, () => {
     expect(await inUnits()).toEqual(before);
   });
 
-  test("is adopted from one host without a restart, and then there is nothing to do", async () => {
-    const [before, units] = [await started(lab), await inUnits()];
-    await guide.follow(operator, "Take it over");
-    const text = await readFile(operator.file, "utf8");
-    expect(text).toContain("snapshot-count: 5000");
-    expect(text).toContain("token: etcd-cluster-0");
-    const plan = await operator.quorate(["plan"]);
-    expect(plan.code, said(plan)).toBe(0);
-    const up = await operator.quorate(["up", "--yes"]);
-    expect(up.code, said(up)).toBe(0);
-    for (const host of lab.hosts) expect(up.stdout).toMatch(healthLine(host.address));
-    expect(await started(lab)).toEqual(before);
-    expect(await inUnits()).toEqual(units);
-  });
+  test(
+    "is adopted from one host without a restart, and then there is nothing to do",
+    { tags: ["promise/adopt"] },
+    async () => {
+      const [before, units] = [await started(lab), await inUnits()];
+      await guide.follow(operator, "Take it over");
+      const text = await readFile(operator.file, "utf8");
+      expect(text).toContain("snapshot-count: 5000");
+      expect(text).toContain("token: etcd-cluster-0");
+      const plan = await operator.quorate(["plan"]);
+      expect(plan.code, said(plan)).toBe(0);
+      const up = await operator.quorate(["up", "--yes"]);
+      expect(up.code, said(up)).toBe(0);
+      for (const host of lab.hosts) expect(up.stdout).toMatch(healthLine(host.address));
+      expect(await started(lab)).toEqual(before);
+      expect(await inUnits()).toEqual(units);
+    },
+  );
 
-  test("gets its lost records back from the hosts before its first change", async () => {
-    await rm(join(operator.folder, ".quorate"), { recursive: true });
-    for (const words of [["state", "rebuild", "--yes"], ["health"], ["plan"]]) {
-      const ended = await operator.quorate(words);
-      expect(ended.code, said(ended)).toBe(0);
-    }
-  });
+  test(
+    "gets its lost records back from the hosts before its first change",
+    { tags: ["promise/lost-records"] },
+    async () => {
+      await rm(join(operator.folder, ".quorate"), { recursive: true });
+      for (const words of [["state", "rebuild", "--yes"], ["health"], ["plan"]]) {
+        const ended = await operator.quorate(words);
+        expect(ended.code, said(ended)).toBe(0);
+      }
+    },
+  );
 
   test("is not adopted again into an existing cluster file", async () => {
     const ended = await operator.quorate(["adopt", "10.64.3.7", "--yes"]);

@@ -1,7 +1,4 @@
-/**
- * A recovery leaves the survivor's database on its host. The kernel counts the bytes, and etcdctl judges the keys.
- * @module-tag promise/recover
- */
+/** A recovery leaves the survivor's database on its host. The kernel counts the bytes, and etcdctl judges the keys. */
 import { createHash } from "node:crypto";
 import { once } from "node:events";
 import { join } from "node:path";

@@ -1,4 +1,7 @@
-/** All hosts are replaced, and etcd has already started on the new ones. */
+/**
+ * All hosts are replaced, and etcd has already started on the new ones.
+ * @module-tag promise/all-lost
+ */
 import { fixedCases } from "../repairs/fixed-cases.ts";
 
 fixedCases("units", {

@@ -1,7 +1,4 @@
-/**
- * One short life of `npm run test:edits -- --lives --team`.
- * @module-tag promise/people
- */
+/** One short life of `npm run test:edits -- --lives --team`. */
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test } from "vitest";

@@ -1,7 +1,4 @@
-/**
- * A restore without a cluster file keeps the present users of a member in somebody else's unit. etcdctl judges.
- * @module-tag promise/present-users
- */
+/** A restore without a cluster file keeps the present users of a member in somebody else's unit. etcdctl judges. */
 import { expect, onTestFinished, test } from "vitest";
 import { createLab, tutorialHosts } from "./lab.ts";
 import { OnTheHost, programs } from "./on-the-host.ts";

@@ -37,18 +37,18 @@ test(
     await put("good", 10);
     await site.must("backup");
     await beginEmpty();
-    await site.ends(3, "its revision is 1, and was 11", "backup");
+    await site.prints(3, "its revision is 1, and was 11", "backup");
     await put("other", 30);
-    await site.ends(3, "it has other writes up to revision 11", "backup");
+    await site.prints(3, "it has other writes up to revision 11", "backup");
     expect(await listed()).toEqual(["3: 30 break", "2: 0 break", "1: 10"]);
-    await site.ends(3, "E_BACKUP_BREAK", "backups");
+    await site.prints(3, "E_BACKUP_BREAK", "backups");
     expect((await site.quorate("status")).stdout).toContain("E_BACKUP_BREAK");
-    await site.ends(1, "E_BACKUP_BREAK", "archive", "--once");
+    await site.prints(1, "E_BACKUP_BREAK", "archive", "--once");
   },
 );
 
 test("a restore takes the last good backup, and retention goes on after it, also for another operator", async () => {
-  await site.ends(0, "Restore backup 0001-", "restore", "--yes");
+  await site.prints(0, "Restore backup 0001-", "restore", "--yes");
   await site.inWorld(async (spec) => rmSync(`${spec.stateDir}/formed.json`));
   for (let round = 0; round < 3; round += 1) await site.must("backup");
   expect(await listed()).toEqual(["6: 10", "5: 10", "3: 30 break", "2: 0 break", "1: 10"]);
@@ -75,8 +75,8 @@ test("the only member is started by hand on an empty directory, with its old IDs
     await until(async () => (await member.proveQuorum(2_000).catch(() => undefined)) !== undefined);
   });
   await put("new", 30);
-  await site.ends(3, "its directory is not the one that was marked", "status");
-  await site.ends(1, "E_DATA_LOST", "up", "--yes");
+  await site.prints(3, "its directory is not the one that was marked", "status");
+  await site.prints(1, "E_DATA_LOST", "up", "--yes");
   await site.must("up", "--yes", "--replace-data", "only");
   await site.must("status");
 });

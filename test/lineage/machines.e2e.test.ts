@@ -112,22 +112,26 @@ test("a break between two series keeps both, and is reported until the operator 
   expect(desk.stored()).toContain(lastWithData);
 });
 
-test("neither an undo nor the history of a key takes values from before the cluster was emptied", async () => {
-  const { desk, etcd, put, empty } = await site();
-  await put("of the old life");
-  await desk.ends(0, "archive", "--once");
-  await etcd.etcdctl("del", "/a");
-  await desk.ends(0, "archive", "--once", "--interval", "0.05");
-  await empty();
-  for (let round = 0; round < 5; round += 1) await etcd.etcdctl("put", "/b", "new");
-  await etcd.etcdctl("compact", "--physical", "6");
-  await desk.ends(0, "backup", "--accept-break");
-  const undo = ["keys", "undelete", "--prefix", "/a", "--yes"];
-  expect(await desk.ends(1, ...undo)).toContain("E_NO_DELETION");
-  await put("of the new life");
-  await desk.ends(0, "backup");
-  expect(await desk.ends(0, "keys", "history", "/a")).not.toContain("deleted");
-});
+test(
+  "neither an undo nor the history of a key takes values from before the cluster was emptied",
+  { tags: ["promise/undelete"] },
+  async () => {
+    const { desk, etcd, put, empty } = await site();
+    await put("of the old life");
+    await desk.ends(0, "archive", "--once");
+    await etcd.etcdctl("del", "/a");
+    await desk.ends(0, "archive", "--once", "--interval", "0.05");
+    await empty();
+    for (let round = 0; round < 5; round += 1) await etcd.etcdctl("put", "/b", "new");
+    await etcd.etcdctl("compact", "--physical", "6");
+    await desk.ends(0, "backup", "--accept-break");
+    const undo = ["keys", "undelete", "--prefix", "/a", "--yes"];
+    expect(await desk.ends(1, ...undo)).toContain("E_NO_DELETION");
+    await put("of the new life");
+    await desk.ends(0, "backup");
+    expect(await desk.ends(0, "keys", "history", "/a")).not.toContain("deleted");
+  },
+);
 
 test("such a break counts before the old key is trusted, and is accepted with the public key that shows it", async () => {
   const { desk, latest, replaceMachine, backUpByRelease, empty } = await site();

@@ -1,7 +1,6 @@
 /**
  * A rewrite is one transaction that deletes keys and writes them again. etcd destroys their values when it compacts at
  * exactly that revision, and crashes at the next read of them (etcd-io/etcd#22376).
- * @module-tag promise/no-space
  */
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { said } from "../cli/quorate.ts";
@@ -49,7 +48,7 @@ describe("after a rewrite", () => {
     expect(await values()).toEqual(["backed up", "backed up", "backed up"]);
   });
 
-  it("`compact --keep 0` compacts at the revision before it", async () => {
+  it("`compact --keep 0` compacts at the revision before it", { tags: ["promise/no-space"] }, async () => {
     await cluster.etcdctl("put", "another", "1");
     const revision = await rewrite(cluster, "newest");
     await cluster.must("compact", "--keep", "0", "--yes");

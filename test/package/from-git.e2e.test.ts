@@ -1,7 +1,4 @@
-/**
- * Another project can depend on the repository.
- * @module-tag promise/package
- */
+/** Another project can depend on the repository. */
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";

@@ -1,8 +1,5 @@
-/**
- * The installed command works outside the checkout.
- * @module-tag promise/package
- */
+/** The installed command works outside the checkout. */
 import { needNewestNpm } from "./npms.ts";
 import { testReadmeInstall } from "./readme-install.ts";
 
-testReadmeInstall(await needNewestNpm());
+testReadmeInstall(await needNewestNpm(), { tags: ["promise/package"] });

@@ -1,7 +1,7 @@
 /** The README's line, run by a real npm in a clone. */
 import { cpSync, existsSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { afterAll, beforeAll, describe, expect, test, type TestOptions } from "vitest";
 import { healthLines, LocalOperator } from "../cli/quorate.ts";
 import { project } from "../lab/folders.ts";
 import { installLineOf } from "./install-line.ts";
@@ -16,7 +16,8 @@ async function cloneInto(folder: string): Promise<void> {
   for (const path of paths) cpSync(join(project, path), join(folder, path));
 }
 
-export function testReadmeInstall(npm: Npm): void {
+/** @param inFreshClone the options of that test */
+export function testReadmeInstall(npm: Npm, inFreshClone: TestOptions = {}): void {
   describe(`with npm ${npm.version}, the README's line`, { timeout: 900_000 }, () => {
     const operator = new LocalOperator();
     const clone = operator.folder;
@@ -32,7 +33,7 @@ export function testReadmeInstall(npm: Npm): void {
       return prefix;
     }
 
-    test("installs a command that starts a cluster, in a fresh clone", async () => {
+    test("installs a command that starts a cluster, in a fresh clone", inFreshClone, async () => {
       await expectCluster(await install(), "bin/quorate");
     });
 

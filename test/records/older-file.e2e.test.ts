@@ -1,7 +1,4 @@
-/**
- * A cluster file that is older than the applied one, on machines with records of their own. etcdctl judges.
- * @module-tag promise/older-file
- */
+/** A cluster file that is older than the applied one, on machines with records of their own. etcdctl judges. */
 import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout } from "node:timers/promises";
@@ -33,19 +30,23 @@ describe("after a colleague has added two members and raised the quota", () => {
   });
   afterAll(() => team.leave());
 
-  it("`up` from the old file is refused with who, when and what, also if that file has a new edit", async () => {
-    for (const text of [old, `${old}service: { open-files: 4096 }\n`]) {
-      alice.text = text;
-      const refusal = await alice.ends(1, "up", "--yes", "--accept-downtime");
-      expect(refusal).toMatch(/E_LATER_CHANGE.* bob on \S+ at 20\d\d-/);
-      for (const field of ["quota-backend-bytes (1GiB → 3GiB)", "members.m1 (added)", "members.m2 (added)"])
-        expect(refusal).toContain(field);
-      expect(refusal).toContain("quorate state file");
-    }
-    expect(await alice.ends(1, "plan")).toContain("E_LATER_CHANGE");
-    expect(await alice.ends(0, "status")).toContain("older than the applied one");
-    expect([await members(), await quotas()]).toEqual([3, [3, 3, 3]]);
-  });
+  it(
+    "`up` from the old file is refused with who, when and what, also if that file has a new edit",
+    { tags: ["promise/older-file"] },
+    async () => {
+      for (const text of [old, `${old}service: { open-files: 4096 }\n`]) {
+        alice.text = text;
+        const refusal = await alice.ends(1, "up", "--yes", "--accept-downtime");
+        expect(refusal).toMatch(/E_LATER_CHANGE.* bob on \S+ at 20\d\d-/);
+        for (const field of ["quota-backend-bytes (1GiB → 3GiB)", "members.m1 (added)", "members.m2 (added)"])
+          expect(refusal).toContain(field);
+        expect(refusal).toContain("quorate state file");
+      }
+      expect(await alice.ends(1, "plan")).toContain("E_LATER_CHANGE");
+      expect(await alice.ends(0, "status")).toContain("older than the applied one");
+      expect([await members(), await quotas()]).toEqual([3, [3, 3, 3]]);
+    },
+  );
 
   it("the library's phases refuse it too", async () => {
     const spec = await loadSpec("cluster.yaml", { cwd: alice.folder });

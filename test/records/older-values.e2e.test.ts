@@ -1,7 +1,4 @@
-/**
- * What a machine hands out while its cluster file is older than the applied one. Each test goes on from the last.
- * @module-tag promise/older-file
- */
+/** What a machine hands out while its cluster file is older than the applied one. Each test goes on from the last. */
 import { existsSync, readFileSync, renameSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, it, onTestFinished, vi } from "vitest";
