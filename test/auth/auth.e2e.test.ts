@@ -41,11 +41,11 @@ describe.each(onVersion("3.5.30"))("users and roles of etcd %s", (version) => {
   });
 
   test("one `up` creates the cluster and its users, and enables authentication", async () => {
-    const output = await cluster.must("up", "--yes");
+    const { stdout: output } = await cluster.must("up", "--yes");
     expect(output.indexOf("create the user root")).toBeLessThan(output.indexOf("create the role app"));
     expect(output.indexOf("enable authentication")).toBeGreaterThan(output.indexOf("make the user metrics"));
-    expect(await cluster.must("plan")).toBe("Nothing to do: trial is as the file says.\n");
-    expect(await cluster.must("up", "--yes")).toContain("Nothing to do");
+    expect((await cluster.must("plan")).stdout).toBe("Nothing to do: trial is as the file says.\n");
+    expect((await cluster.must("up", "--yes")).stdout).toContain("Nothing to do");
   });
 
   test("a user with a password has only the permissions of its roles", async () => {
@@ -80,7 +80,7 @@ describe.each(onVersion("3.5.30"))("users and roles of etcd %s", (version) => {
   });
 
   test("the other commands of quorate still work", async () => {
-    expect((await cluster.must("health")).match(healthLines)).toHaveLength(3);
+    expect((await cluster.must("health")).stdout.match(healthLines)).toHaveLength(3);
     const status = await cluster.json<{ leader: string }>("status");
     expect(status.leader).toMatch(/^etcd-/);
     await cluster.must("defrag", "--yes", "--force");
@@ -90,8 +90,8 @@ describe.each(onVersion("3.5.30"))("users and roles of etcd %s", (version) => {
     cluster.write(auth, (text) =>
       text.replace(/^etcd:.*\n/m, (line) => `${line}  settings: { snapshot-count: 20000 }\n`),
     );
-    expect(await cluster.must("up", "--yes")).toMatch(/hand|lead/);
-    expect(await cluster.must("plan")).toContain("Nothing to do");
+    expect((await cluster.must("up", "--yes")).stdout).toMatch(/hand|lead/);
+    expect((await cluster.must("plan")).stdout).toContain("Nothing to do");
   });
 
   test("a password changes with its source, and either the old or the new one is valid at any time", async () => {
@@ -116,7 +116,7 @@ describe.each(onVersion("3.5.30"))("users and roles of etcd %s", (version) => {
     expect(await cluster.canLogIn(client, "app", second)).toBe(true);
     expect(await cluster.canLogIn(client, "app", first)).toBe(false);
     await client.close();
-    expect(await cluster.must("plan")).toContain("Nothing to do");
+    expect((await cluster.must("plan")).stdout).toContain("Nothing to do");
   });
 
   test("unexpected users and roles are reported, and removed with `exclusive: true`", async () => {
@@ -132,7 +132,7 @@ describe.each(onVersion("3.5.30"))("users and roles of etcd %s", (version) => {
     cluster.write(auth.replace("auth:", "auth:\n  exclusive: true"), (text) =>
       text.replace(/^etcd:.*\n/m, (line) => `${line}  settings: { snapshot-count: 20000 }\n`),
     );
-    const done = await cluster.must("up", "--yes");
+    const { stdout: done } = await cluster.must("up", "--yes");
     expect(done).toContain("lost for good: the password and the roles of intruder");
     for (const title of ["remove the user intruder", "remove the role theirs", "set the permissions of the role app"])
       expect(done).toContain(title);
@@ -148,11 +148,11 @@ describe.each(onVersion("3.5.30"))("users and roles of etcd %s", (version) => {
     await cluster.must("up", "--yes");
     const unexpected = { user: "stranger", certificate: issued("stranger") };
     expect((await cluster.etcdctl(unexpected, "get", "/app/x")).code).toBe(0);
-    expect(await cluster.must("plan")).toContain("Nothing to do");
+    expect((await cluster.must("plan")).stdout).toContain("Nothing to do");
     cluster.write(auth, settings);
     await cluster.must("up", "--yes");
     expect((await cluster.etcdctl(unexpected, "get", "/app/x")).code).not.toBe(0);
-    expect(await cluster.must("plan")).toContain("Nothing to do");
+    expect((await cluster.must("plan")).stdout).toContain("Nothing to do");
   });
 
   test("no password is in the output, in a plan or in a file", async () => {

@@ -65,7 +65,7 @@ describe.each(upgrades)("with authentication on, a cluster of etcd $from", ({ fr
     expect(await canLogIn("first"), "users and roles still exist").toBe(true);
   }
   const canLogIn = (password: string): Promise<boolean> =>
-    site.at(site.urls()[0] ?? "", ({ auth: of }) =>
+    site.withClient(site.urls()[0] ?? "", ({ auth: of }) =>
       of.authenticate("batch", password).then(
         () => true,
         () => false,

@@ -33,7 +33,7 @@ describe.each(onVersion("3.4.23"))("quorate killed while it creates users on etc
       const killed = await cluster.killedAt(boundary, "up", "--yes");
       expect(killed.code, `boundary ${boundary}: ${said(killed)}`).toBe(255);
       await cluster.must("up", "--yes");
-      expect(await cluster.must("plan"), `boundary ${boundary}`).toContain("Nothing to do");
+      expect((await cluster.must("plan")).stdout, `boundary ${boundary}`).toContain("Nothing to do");
       expect((await cluster.etcdctl({ user: "app", password: "a password" }, "put", "/app/x", "1")).stdout).toBe(
         "OK\n",
       );

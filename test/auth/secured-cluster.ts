@@ -38,16 +38,9 @@ export class SecuredCluster extends LocalOperator {
     return ended;
   }
 
-  /** Returns what quorate printed. @throws Error with the output when the exit code is not 0 */
-  async must(...args: readonly string[]): Promise<string> {
-    const ended = await this.quorate(...args);
-    if (ended.code !== 0) throw new Error(`quorate ${args.join(" ")}: ${said(ended)}`);
-    return ended.stdout;
-  }
-
   /** Runs etcdctl as root, or as another user with a password or a certificate. */
   async etcdctl(as: As, ...args: readonly string[]): Promise<Ended> {
-    const lines = (await this.must("export", "etcdctl")).split("\n");
+    const lines = (await this.etcdctlVariables()).split("\n");
     const variables = Object.fromEntries(
       lines.flatMap((line) => {
         const [, name, value] = /^export (\w+)=["']?(.*?)["']?$/.exec(line) ?? [];

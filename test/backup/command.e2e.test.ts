@@ -33,22 +33,22 @@ test("without configuration, a backup is stored, proven and listed", async () =>
     /^0001-\S+ +\d+\w +[\d.]+ \w+ +1 +\d+\w ago +[\d.]+ m?s +\d+\w +1$/m,
   );
   expect(statSync(site.at(".quorate/trial/signing/key.pem")).mode & 0o777).toBe(0o600);
-  await site.ends(1, "does not say how often", "backup", "--if-due");
-  await site.ends(1, "unknown option '--dry-run'", "backup", "--dry-run");
+  await site.prints(1, "does not say how often", "backup", "--if-due");
+  await site.prints(1, "unknown option '--dry-run'", "backup", "--dry-run");
 });
 
 test("what is overdue is in status, advise and the exit code, and --if-due catches up", async () => {
   site.configure({ to: ["due"], every: "1d" });
-  await site.ends(3, "Backup overdue", "status");
-  await site.ends(3, "backup-overdue", "advise", "--json");
-  await site.ends(0, "stored in", "backup", "--if-due", "--no-verify");
-  await site.ends(3, "is restore-tested", "backups");
-  await site.ends(0, "No backup is due, but a test restore", "backup", "--if-due");
-  await site.ends(0, "No backup is due.", "backup", "--if-due");
+  await site.prints(3, "Backup overdue", "status");
+  await site.prints(3, "backup-overdue", "advise", "--json");
+  await site.prints(0, "stored in", "backup", "--if-due", "--no-verify");
+  await site.prints(3, "is restore-tested", "backups");
+  await site.prints(0, "No backup is due, but a test restore", "backup", "--if-due");
+  await site.prints(0, "No backup is due.", "backup", "--if-due");
   expect((await site.list()).backups).toHaveLength(1);
-  await site.ends(0, "provenAt", "status", "--json");
-  await site.ends(0, "OnUnitInactiveSec=300s", "backup", "schedule", "--dry-run", "--json");
-  await site.ends(0, "last proven", "backup", "prune", "--json");
+  await site.prints(0, "provenAt", "status", "--json");
+  await site.prints(0, "OnUnitInactiveSec=300s", "backup", "schedule", "--dry-run", "--json");
+  await site.prints(0, "last proven", "backup", "prune", "--json");
 });
 
 test("the nightly backup stays in every location, whatever is taken by hand", async () => {
@@ -57,7 +57,7 @@ test("the nightly backup stays in every location, whatever is taken by hand", as
   const { backups } = await site.list();
   expect(backups.map(({ extra }) => extra)).toEqual([true, true, true, undefined]);
   expect(backups.map(({ copies }) => copies.length)).toEqual([2, 2, 2, 2]);
-  await site.ends(0, "recent extra, daily extra", "backup", "prune", "--dry-run");
+  await site.prints(0, "recent extra, daily extra", "backup", "prune", "--dry-run");
 });
 
 test("without a schedule, only --pin and --allow-stale make a backup extra", async () => {
@@ -78,21 +78,21 @@ test("the example CronJob's backup is a regular one, and one by hand with its fi
 
 test("each vault is reported by itself", async () => {
   site.configure({ to: ["identity", "good"] });
-  expect(JSON.parse((await site.ends(3, "", "backup", "--json")).stdout)).toMatchObject({
+  expect(JSON.parse((await site.prints(3, "", "backup", "--json")).stdout)).toMatchObject({
     backup: { copies: [{ vault: site.at("good"), proven: true }] },
     problems: [{ vault: site.at("identity"), code: "E_VAULT" }],
   });
-  await site.ends(1, "E_VAULT", "backup", "--vault", "identity");
+  await site.prints(1, "E_VAULT", "backup", "--vault", "identity");
 });
 
 test("an encrypted backup is proven without an identity, and shows nothing of the CA or the cluster file", async () => {
   site.configure({ to: ["sealed"], compress: "none", "ca-key": true, encrypt: { recipients: [recipient] } });
-  await site.ends(0, "restore-tested from", "backup");
+  await site.prints(0, "restore-tested from", "backup");
   const files = filesIn("sealed").filter((path) => /\.\w+$/.test(path));
   expect(files.filter((path) => path.endsWith(".age"))).toHaveLength(3);
   for (const path of files)
     expect(readFileSync(site.at("sealed", path), "latin1")).not.toMatch(/ca-key\.pem|allow-single|127\.0\.0\.1/);
-  await site.ends(1, "E_BACKUP_KEY", "backup", "verify");
+  await site.prints(1, "E_BACKUP_KEY", "backup", "verify");
   expect((await site.list()).problems).toEqual([]);
   await site.must("backup", "verify", "1", "--identity", "identity", "--json");
 });
@@ -126,11 +126,11 @@ test.each([
 test("destroy keeps the backups and their key, and `state export` carries the key to another machine", async () => {
   site.configure(undefined);
   await site.must("backup", "--no-verify");
-  await site.ends(0, "backups", "destroy", "--yes", "--name", "trial");
+  await site.prints(0, "backups", "destroy", "--yes", "--name", "trial");
   await site.must("state", "export", "--recipient", recipient);
   const other = ["--file", "other/cluster.yaml"];
-  await site.ends(3, "E_BACKUP_SIGNATURE", "backups", "--vault", ".quorate/trial/backups", ...other);
+  await site.prints(3, "E_BACKUP_SIGNATURE", "backups", "--vault", ".quorate/trial/backups", ...other);
   await site.must("state", "import", "trial-state.age", "--identity", "identity", ...other);
   expect(existsSync(site.at("other/.quorate/trial/backups"))).toBe(false);
-  await site.ends(0, "restore-tested from", "backup", "verify", "--vault", ".quorate/trial/backups", ...other);
+  await site.prints(0, "restore-tested from", "backup", "verify", "--vault", ".quorate/trial/backups", ...other);
 });

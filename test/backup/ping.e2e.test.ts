@@ -20,7 +20,7 @@ async function receiverOfTest() {
 test("each scheduled run with a current backup sends it, and a backup by hand does not", async () => {
   const receiver = await receiverOfTest();
   site.configure({ to: ["good"], every: "1d", ping: receiver.url });
-  await site.ends(0, "sent the ping", "backup", "--if-due");
+  await site.prints(0, "sent the ping", "backup", "--if-due");
   expect(await site.json("backup", "--if-due")).toMatchObject({ ping: { sent: true } });
   await site.must("backup");
   expect(receiver.pings).toBe(2);
@@ -30,8 +30,8 @@ test("a run that misses a location sends none, until that location has the backu
   const receiver = await receiverOfTest();
   writeFileSync(site.at("disk"), "");
   site.configure({ to: ["first", "disk/second"], every: "1d", ping: receiver.url });
-  await site.ends(3, "The ping was not sent", "backup", "--if-due");
-  await site.ends(3, "The ping was not sent", "backup", "--if-due");
+  await site.prints(3, "The ping was not sent", "backup", "--if-due");
+  await site.prints(3, "The ping was not sent", "backup", "--if-due");
   expect(receiver.pings).toBe(0);
   rmSync(site.at("disk"));
   await site.must("backup", "--if-due");
@@ -42,10 +42,10 @@ test("a ping that cannot be sent is reported without its URL, also with --quiet,
   const receiver = await startReceiver();
   receiver.close();
   site.configure({ to: ["unheard"], every: "1d", ping: receiver.url });
-  const ended = await site.ends(3, "The ping was not sent: ECONNREFUSED", "backup", "--if-due", "--quiet");
+  const ended = await site.prints(3, "The ping was not sent: ECONNREFUSED", "backup", "--if-due", "--quiet");
   expect(said(ended)).not.toContain("secret-path");
   site.configure({ to: ["unheard"], every: "1d", ping: "${NO_SUCH_PING}" });
-  await site.ends(3, "the environment variable NO_SUCH_PING is not set", "backup", "--if-due");
+  await site.prints(3, "the environment variable NO_SUCH_PING is not set", "backup", "--if-due");
   expect((await site.list()).backups).toHaveLength(1);
 });
 
@@ -53,7 +53,7 @@ test("a failed run sends none, and neither a journal nor a backup has the URL", 
   const receiver = await receiverOfTest();
   site.configure({ to: ["failing"], every: "1s", ping: receiver.url });
   await site.must("stop", "--yes");
-  await site.ends(1, "", "backup", "--if-due");
+  await site.prints(1, "", "backup", "--if-due");
   expect(receiver.pings).toBe(0);
   await site.must("up", "--yes");
   await site.must("backup");

@@ -1,6 +1,5 @@
 /** A local cluster of one member, whose `backup` settings each test chooses. */
 import { readFileSync, rmSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
 import { expect } from "vitest";
 import type { Member } from "../../src/adapters/etcd/cluster.ts";
 import { loadSpec, openWorld, type BackupState, type Spec, type World } from "../../src/index.ts";
@@ -24,21 +23,18 @@ export class BackupSite extends LocalOperator {
     return site;
   }
 
-  readonly at = (...path: readonly string[]): string => join(this.folder, ...path);
-
   configure(backup: object | undefined): void {
     writeFileSync(this.at("cluster.yaml"), JSON.stringify({ ...this.#file, backup }));
   }
 
   /** Runs `quorate ARGS`, which must end with this code and print this text, wherever its lines break. */
-  async ends(code: number, text: string, ...args: readonly string[]): Promise<Ended> {
+  async prints(code: number, text: string, ...args: readonly string[]): Promise<Ended> {
     const ended = await this.quorate(...args);
     expect(ended.code, said(ended)).toBe(code);
     expect(said(ended).replaceAll(/\s+/g, " ")).toContain(text);
     return ended;
   }
 
-  readonly must = (...args: readonly string[]): Promise<Ended> => this.ends(0, "", ...args);
   readonly list = (...args: readonly string[]): Promise<BackupState> => this.json("backups", ...args);
 
   async inWorld<T>(work: (spec: Spec, world: World, member: Member) => Promise<T>): Promise<T> {

@@ -44,7 +44,7 @@ test.each(everyVersion)("etcd %s, with authentication", async (version) => {
     expect(manifest.source.revision).toBe(manifest.revision);
     await kv.put("leased", "only in the archive", { lease: 77n });
     await site.must("archive", "--once");
-    await site.ends(0, "only in the archive", "keys", "get", "--from", "latest", "leased", "--revision", "latest");
+    await site.prints(0, "only in the archive", "keys", "get", "--from", "latest", "leased", "--revision", "latest");
     await site.must("archive", "verify", "--revision", "latest");
   });
 });

@@ -38,7 +38,9 @@ describe("keys of the v2 API", { timeout: timeoutMs }, () => {
     });
   }
   const versions = (): Promise<string[]> =>
-    Promise.all(site.urls().map((url) => site.at(url, async (client) => (await client.maintenance.status()).version)));
+    Promise.all(
+      site.urls().map((url) => site.withClient(url, async (client) => (await client.maintenance.status()).version)),
+    );
 
   it.each(["3.5.30", new35])("prevent the upgrade from %s to 3.6 until they are deleted", async (version) => {
     site = await ChangingSite.of([version, new36], {

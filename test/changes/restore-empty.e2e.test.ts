@@ -5,7 +5,7 @@ import { ChangingSite } from "./site.ts";
 async function expectBumpedAsPlanned(site: ChangingSite): Promise<void> {
   await site.must("backup");
   const { stdout } = await site.must("restore", "--yes");
-  const { header } = await site.at(site.urls()[0] ?? "", ({ maintenance }) => maintenance.status());
+  const { header } = await site.withClient(site.urls()[0] ?? "", ({ maintenance }) => maintenance.status());
   expect(String(header?.revision)).toBe(/continues at (\d+)/.exec(stdout)?.[1]);
   expect(await site.keys("k/")).toEqual([]);
 }
@@ -27,7 +27,7 @@ test("a cluster that never had a key is restored", () => onSite("3.5.30", expect
 test("a cluster whose last deletion an older etcd has compacted away is restored", async () => {
   await onSite("3.4.23", async (site) => {
     await site.put("k/gone");
-    await site.at(site.urls()[0] ?? "", async ({ kv }) => {
+    await site.withClient(site.urls()[0] ?? "", async ({ kv }) => {
       const { header } = await kv.deleteRange("k/gone");
       await kv.compact(header?.revision ?? 0n, { physical: true });
     });

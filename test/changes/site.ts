@@ -3,7 +3,7 @@ import { mkdirSync, readdirSync, readFileSync, readlinkSync, rmSync, writeFileSy
 import { join } from "node:path";
 import { openClient, type EtcdClient, type TlsMaterial } from "../etcd-client/client.ts";
 import { startWorkload, type Workload } from "../workload/clients/workload.ts";
-import { LocalOperator, said, type Ended } from "../cli/quorate.ts";
+import { LocalOperator, type Ended } from "../cli/quorate.ts";
 import { acceptingWeakRoles } from "../support/weak-roles.ts";
 import { freePorts } from "../support/free-ports.ts";
 import { until } from "../support/until.ts";
@@ -66,13 +66,6 @@ export class ChangingSite extends LocalOperator {
     writeFileSync(join(this.folder, "cluster.yaml"), text);
   }
 
-  /** @throws Error with the complete output when quorate fails */
-  async must(...args: readonly string[]): Promise<Ended> {
-    const ended = await this.quorate(...args);
-    if (ended.code !== 0) throw new Error(`quorate ${args.join(" ")}: ${said(ended)}`);
-    return ended;
-  }
-
   up(...options: readonly string[]): Promise<Ended> {
     return this.must("up", "--yes", ...options);
   }
@@ -90,14 +83,14 @@ export class ChangingSite extends LocalOperator {
   /** The client certificate of quorate, which no change in these tests replaces. */
   async identity(): Promise<TlsMaterial> {
     if (this.#identity !== undefined) return this.#identity;
-    const { files } = clientOptions((await this.must("export", "etcdctl")).stdout);
+    const { files } = clientOptions(await this.etcdctlVariables());
     if (files === undefined) throw new Error("the cluster has no TLS");
     const [ca = "", cert = "", key = ""] = [files.ca, files.cert, files.key].map((path) => readFileSync(path, "utf8"));
     this.#identity = { ca, cert, key };
     return this.#identity;
   }
 
-  async at<T>(url: string, work: (client: EtcdClient) => Promise<T>): Promise<T> {
+  async withClient<T>(url: string, work: (client: EtcdClient) => Promise<T>): Promise<T> {
     const identity = await this.identity();
     const client = openClient(url, { tls: async () => identity, deadline: 30_000 });
     try {
@@ -114,7 +107,7 @@ export class ChangingSite extends LocalOperator {
     let last: unknown;
     for (const url of urls) {
       try {
-        await this.at(url, ({ kv }) => kv.put(key, key));
+        await this.withClient(url, ({ kv }) => kv.put(key, key));
         return;
       } catch (error) {
         last = error;
@@ -125,7 +118,7 @@ export class ChangingSite extends LocalOperator {
 
   /** The member list: `m0` for a started voter, "unstarted" without a name, and " learns" added for a learner. */
   listed(): Promise<readonly string[]> {
-    return this.at(this.urls()[0] ?? "", async ({ cluster }) => {
+    return this.withClient(this.urls()[0] ?? "", async ({ cluster }) => {
       const { members } = await cluster.list();
       return members
         .map(({ name, isLearner }) => `${name === "" ? "unstarted" : name}${isLearner ? " learns" : ""}`)
@@ -137,7 +130,7 @@ export class ChangingSite extends LocalOperator {
   async keys(prefix: string): Promise<readonly string[]> {
     const all = await Promise.all(
       this.urls().map((url) =>
-        this.at(url, async ({ kv }) => {
+        this.withClient(url, async ({ kv }) => {
           const { kvs } = await kv.range(prefix, { rangeEnd: prefixEndOf(prefix) });
           return kvs.map(({ key }) => Buffer.from(key).toString());
         }),
@@ -162,7 +155,7 @@ export class ChangingSite extends LocalOperator {
 
   /** The Raft term of the first member. */
   term(): Promise<bigint> {
-    return this.at(this.urls()[0] ?? "", async ({ maintenance }) => (await maintenance.status()).raftTerm);
+    return this.withClient(this.urls()[0] ?? "", async ({ maintenance }) => (await maintenance.status()).raftTerm);
   }
 
   dataOf(member: string): string {

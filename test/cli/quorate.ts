@@ -1,4 +1,5 @@
 /** Runs the built command in a separate process, as an operator does. */
+import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
 import { mkdtempSync, rmSync } from "node:fs";
 import { readFile, writeFile } from "node:fs/promises";
@@ -26,6 +27,7 @@ export class LocalOperator {
 
   readonly main: string;
   readonly env = { ...process.env, QUORATE_CACHE: join(tmpdir(), "quorate-test-cache"), ...plainOutput };
+  #exported: { readonly text: string; readonly stdout: string } | undefined;
 
   /** @param main the script of the command; by default that of this checkout */
   constructor(main = built) {
@@ -36,6 +38,33 @@ export class LocalOperator {
     const ended = await this.#node([this.main, ...args]);
     if (args.includes("--json")) demandDescribed(args, ended.stdout);
     return ended;
+  }
+
+  /** Runs `quorate ARGS`, which must succeed. */
+  async must(...args: readonly string[]): Promise<Ended> {
+    const ended = await this.quorate(...args);
+    assert.equal(ended.code, 0, `quorate ${args.join(" ")}: ${said(ended)}`);
+    return ended;
+  }
+
+  /** Runs `quorate ARGS`, which must end with this code. @returns what it printed, on one line */
+  async ends(code: number, ...args: readonly string[]): Promise<string> {
+    const ended = await this.quorate(...args);
+    assert.equal(ended.code, code, `quorate ${args.join(" ")}: ${said(ended)}`);
+    // etcd's hash of a password begins so, and no command may print one.
+    assert.doesNotMatch(said(ended), /\$2a\$/);
+    return said(ended).replaceAll(/\s+/g, " ");
+  }
+
+  /** What `quorate export etcdctl` prints. It runs once for each text of the cluster file, since it takes a second. */
+  async etcdctlVariables(): Promise<string> {
+    const text = await readFile(this.at("cluster.yaml"), "utf8");
+    if (this.#exported?.text !== text) this.#exported = { text, stdout: (await this.must("export", "etcdctl")).stdout };
+    return this.#exported.stdout;
+  }
+
+  at(...path: readonly string[]): string {
+    return join(this.folder, ...path);
   }
 
   /** Runs `quorate ARGS`, which ends with SIGKILL at the n-th boundary of its steps; the code is 255 then. */

@@ -62,7 +62,9 @@ test("a cluster file with passwords and without TLS is backed up and restored as
     expect(code, stderr).toBe(0);
     return stdout;
   };
-  expect(await cluster.must("compact", "--yes")).toMatch(/no history before the revisions that are kept; --keep/);
+  expect((await cluster.must("compact", "--yes")).stdout).toMatch(
+    /no history before the revisions that are kept; --keep/,
+  );
   for (const line of ["put a old", "user add root:first", "user grant-role root root", "auth enable"])
     await etcdctl(line);
   Object.assign(cluster.env, { ETCDCTL_USER: "root:first" });

@@ -45,7 +45,7 @@ test("present values outlast two restores, and the printed commands bring the ol
 
 test("a change before consent refuses, and new keys and those of the v2 API are kept", slow, async () => {
   const etcd = await start("3.4.23", { "enable-v2": "true" });
-  const { endpoints, files } = clientOptions((await etcd.must("export", "etcdctl")).stdout);
+  const { endpoints, files } = clientOptions(await etcd.etcdctlVariables());
   const login = ["--silent", "--noproxy", "*", "--cacert", files!.ca, "--cert", files!.cert, "--key", files!.key];
   const v2 = (...args: readonly string[]): unknown =>
     JSON.parse(execFileSync(curl, [...login, `${endpoints[0]}/v2/keys/old/config`, ...args], { encoding: "utf8" }));

@@ -39,7 +39,7 @@ export class LeasedCluster extends BrokenCluster {
 
   /** Starts `etcdctl lock`, which runs until the test ends. */
   async lock(name: string): Promise<Locker> {
-    const script = `${(await this.must("export", "etcdctl")).stdout}\nexec "$0" lock --ttl=300 "$1"`;
+    const script = `${await this.etcdctlVariables()}\nexec "$0" lock --ttl=300 "$1"`;
     const child = spawn("sh", ["-c", script, join(etcdFolder(this.version), "etcdctl"), name]);
     onTestFinished(() => void child.kill("SIGKILL"));
     let printed = "";

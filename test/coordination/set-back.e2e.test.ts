@@ -99,7 +99,7 @@ test("a file and its directories keep their revision, although the last change i
 
 test("Patroni's leader in the v2 API is left out of a restore and of a recovery", slow, async () => {
   const etcd = await start("3.4.23", { "enable-v2": "true" });
-  const { endpoints, files } = clientOptions((await etcd.must("export", "etcdctl")).stdout);
+  const { endpoints, files } = clientOptions(await etcd.etcdctlVariables());
   const login = ["--silent", "--noproxy", "*", "--cacert", files!.ca, "--cert", files!.cert, "--key", files!.key];
   const v2 = (path: string, ...args: readonly string[]): string =>
     execFileSync(curl, [...login, `${endpoints[2]}/v2/keys/old/${path}`, ...args], { encoding: "utf8" });

@@ -118,7 +118,7 @@ test("no data is lost when no backup can be stored", async () => {
 });
 
 test("a drill is violated by a proxy that serves stale reads", async () => {
-  const { endpoints, files } = clientOptions((await cluster.must("export", "etcdctl")).stdout);
+  const { endpoints, files } = clientOptions(await cluster.etcdctlVariables());
   const behind = endpoints[0]!;
   const proxy = await staleProxy(behind, files!);
   const context = fileContext("cluster.yaml", { cwd: cluster.folder, env: cluster.env, command: "test" });

@@ -33,10 +33,6 @@ export class HandedCluster extends LocalOperator {
   url = "";
   #start = "";
 
-  at(...names: readonly string[]): string {
-    return join(this.folder, ...names);
-  }
-
   async start(more: string, etcdVersion = version): Promise<void> {
     const [client, peer] = await freePorts(2);
     await this.init(etcdVersion);
@@ -55,12 +51,6 @@ export class HandedCluster extends LocalOperator {
   async up(more: string): Promise<void> {
     this.write(more);
     await this.must("up", "--yes");
-  }
-
-  async must(...args: readonly string[]): Promise<Ended> {
-    const ended = await this.quorate(...args);
-    expect(ended.code, said(ended)).toBe(0);
-    return ended;
   }
 
   library(): Promise<Cluster> {

@@ -10,7 +10,7 @@ let variables: string;
 
 beforeAll(async () => {
   site = await BackupSite.start();
-  variables = (await site.must("export", "etcdctl")).stdout;
+  variables = await site.etcdctlVariables();
 });
 afterAll(() => site.remove());
 
@@ -44,7 +44,7 @@ test("the running cluster is the default, and --from names another source", asyn
   expect(await output("keys get /app/a --from a.db")).toBe("2");
   expect(await output("keys get /app/a --from latest")).toBe("1");
   expect(await output("keys get /app/a --from .quorate/trial/backups")).toBe("1");
-  await site.ends(2, "/app/a", "keys", "diff");
+  await site.prints(2, "/app/a", "keys", "diff");
 });
 
 test("a history joins the backup to the present, across a compaction", async () => {
@@ -53,7 +53,7 @@ test("a history joins the backup to the present, across a compaction", async () 
   expect((await historyOf("keys history /app/a")).join(", ")).toBe(
     "created 2, deleted 3, created 4, changed 5, compacted 5, changed 6, deleted 7, end 7",
   );
-  await site.ends(
+  await site.prints(
     0,
     "`quorate keys history /app/a` reaches the present",
     "keys",
@@ -85,7 +85,7 @@ test.each([
 });
 
 test("keys are restored from a file, and never without a prefix", async () => {
-  await site.ends(1, "--prefix is missing", "keys", "restore", "--yes");
+  await site.prints(1, "--prefix is missing", "keys", "restore", "--yes");
   await output("keys restore --prefix /app/ --from a.db --yes");
   expect(etcdctl("get /app/a --print-value-only")).toBe("2");
 });
@@ -108,7 +108,7 @@ test("a log can be limited to its last lines", async () => {
 });
 
 test("status has a line for each file, also for one that is missing", async () => {
-  const { stdout } = await site.ends(1, "", "status", "none.yaml", ".");
+  const { stdout } = await site.prints(1, "", "status", "none.yaml", ".");
   expect(stdout).toMatch(/^✗ none.yaml +not examined: .*\n✓ cluster.yaml +trial is healthy.*\n$/);
   expect(await site.json("status", "none.yaml", ".")).toMatchObject({
     clusters: [{ problems: [{ code: "E_NO_FILE" }] }, { file: "cluster.yaml", cluster: "trial" }],
@@ -117,6 +117,6 @@ test("status has a line for each file, also for one that is missing", async () =
 
 test("a history leaves out the backups of another history", async () => {
   await output("restore --yes");
-  await site.ends(0, "does not continue backup 0001", "keys", "history", "/app/a");
+  await site.prints(0, "does not continue backup 0001", "keys", "history", "/app/a");
   expect((await historyOf("keys history /app/a")).at(-2)).toMatch(/^compacted \d{13,}$/);
 });

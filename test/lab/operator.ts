@@ -1,6 +1,6 @@
 /** An operator in a lab: a folder with a cluster file, in which quorate's commands run. */
 import assert from "node:assert/strict";
-import { mkdtempSync } from "node:fs";
+import { existsSync, mkdtempSync, readFileSync } from "node:fs";
 import { writeFile } from "node:fs/promises";
 import type { ChildProcess } from "node:child_process";
 import { join } from "node:path";
@@ -32,6 +32,10 @@ export interface OperatorOptions {
   /** The script of the command line; by default, that of this checkout. */
   readonly main?: string;
 }
+
+/** The variables for etcdctl, by operator and cluster file. Any command of any operator may change them. */
+const exported = new Map<string, string>();
+const inBackground = new Set<ChildProcess>();
 
 export class Operator {
   readonly file: string;
@@ -92,12 +96,16 @@ export class Operator {
 
   #run(argv: readonly string[], options: ExecuteOptions = {}): Promise<Ended> {
     const usual = { cwd: this.folder, timeout: 300_000 };
-    return this.lab.run(argv, { ...usual, ...options, env: { ...this.env, ...options.env } });
+    const ended = this.lab.run(argv, { ...usual, ...options, env: { ...this.env, ...options.env } });
+    return ended.finally(() => exported.clear());
   }
 
   /** Start `quorate ARGS` without waiting for its end. */
   start(args: readonly string[], env: Readonly<Record<string, string>> = {}): ChildProcess {
-    return this.lab.start([...this.command, ...args], { cwd: this.folder, env: { ...this.env, ...env } });
+    const child = this.lab.start([...this.command, ...args], { cwd: this.folder, env: { ...this.env, ...env } });
+    exported.clear();
+    inBackground.add(child.once("exit", () => inBackground.delete(child)));
+    return child;
   }
 
   /** Run `quorate ARGS --json`, which must succeed. @returns the answer */
@@ -117,14 +125,22 @@ export class Operator {
     return await run(args);
   }
 
-  /** For calls in quick succession: the variables are exported only once. */
+  /** For calls during a command: the variables are exported only once. */
   async exportedEtcdctl(overrides: Readonly<Record<string, string>> = {}) {
-    const exported = await this.quorate(["export", "etcdctl"]);
-    if (exported.code !== 0) throw new Error(said(exported));
     const more = Object.entries(overrides).map(([name, value]) => `export ${name}='${value}'\n`);
-    const script = `${exported.stdout}\n${more.join("")}exec "$0" "$@"`;
+    const script = `${await this.#etcdctlVariables()}\n${more.join("")}exec "$0" "$@"`;
     return (args: readonly string[]) =>
       this.lab.run(["sh", "-c", script, join(this.etcd, "etcdctl"), ...args], { cwd: this.folder });
+  }
+
+  async #etcdctlVariables(): Promise<string> {
+    const key = `${this.folder}\n${existsSync(this.file) ? readFileSync(this.file, "utf8") : ""}`;
+    const known = exported.get(key);
+    if (known !== undefined) return known;
+    const ended = await this.quorate(["export", "etcdctl"]);
+    assert.equal(ended.code, 0, said(ended));
+    if (inBackground.size === 0) exported.set(key, ended.stdout);
+    return ended.stdout;
   }
 }
 

@@ -3,7 +3,7 @@ import { execFileSync } from "node:child_process";
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { openClient, op, type EtcdClient } from "../etcd-client/client.ts";
-import { said, type Ended, LocalOperator } from "../cli/quorate.ts";
+import { LocalOperator } from "../cli/quorate.ts";
 import { etcdFolder } from "../support/etcd-binaries.ts";
 import { until } from "../support/until.ts";
 import { databaseIn } from "../harness/harms.ts";
@@ -49,13 +49,6 @@ export class DatabaseCluster extends LocalOperator implements WithFiles {
     await this.must("up", "--yes");
   }
 
-  /** @throws Error with the output when the exit code is not 0 */
-  async must(...args: readonly string[]): Promise<Ended> {
-    const ended = await this.quorate(...args);
-    if (ended.code !== 0) throw new Error(said(ended));
-    return ended;
-  }
-
   async members(): Promise<readonly MemberRow[]> {
     return (await this.json<{ members: readonly MemberRow[] }>("status")).members;
   }
@@ -84,8 +77,7 @@ export class DatabaseCluster extends LocalOperator implements WithFiles {
 
   /** Runs etcdctl with the environment from `quorate export etcdctl`. */
   async etcdctl(...args: readonly string[]): Promise<string> {
-    const exported = await this.must("export", "etcdctl");
-    const script = `${exported.stdout}\nexec "$0" "$@"`;
+    const script = `${await this.etcdctlVariables()}\nexec "$0" "$@"`;
     return execFileSync("sh", ["-c", script, join(etcdFolder(this.version), "etcdctl"), ...args], {
       encoding: "utf8",
       stdio: ["ignore", "pipe", "pipe"],
@@ -107,7 +99,7 @@ export class DatabaseCluster extends LocalOperator implements WithFiles {
 
   /** Runs the work with a client of the first member. */
   async withClient<T>(work: (client: EtcdClient) => Promise<T>): Promise<T> {
-    const { endpoints, files } = clientOptions((await this.must("export", "etcdctl")).stdout);
+    const { endpoints, files } = clientOptions(await this.etcdctlVariables());
     if (files === undefined) throw new Error("the cluster has no TLS");
     const read = (path: string): string => readFileSync(path, "utf8");
     const identity = { ca: read(files.ca), cert: read(files.cert), key: read(files.key) };

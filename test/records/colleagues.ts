@@ -11,15 +11,6 @@ import { freePorts } from "../support/free-ports.ts";
 export class Colleague extends LocalOperator {
   readonly records = join(this.folder, ".quorate", "team");
 
-  /** @returns what it printed, on one line */
-  async ends(code: number, ...args: readonly string[]): Promise<string> {
-    const ended = await this.quorate(...args);
-    expect(ended.code, said(ended)).toBe(code);
-    // etcd's hash of a password begins so, and no command may print one.
-    expect(said(ended)).not.toContain("$2a$");
-    return said(ended).replaceAll(/\s+/g, " ");
-  }
-
   get text(): string {
     return readFileSync(join(this.folder, "cluster.yaml"), "utf8");
   }

@@ -23,13 +23,6 @@ class Machine extends LocalOperator {
   readonly file = join(this.folder, "cluster.yaml");
   readonly records = join(this.folder, ".quorate", "trust");
 
-  /** @returns what it printed, on one line */
-  async ends(code: number, ...args: readonly string[]): Promise<string> {
-    const ended = await this.quorate(...args);
-    expect(ended.code, said(ended)).toBe(code);
-    return said(ended).replaceAll(/\s+/g, " ");
-  }
-
   async spec(): Promise<Spec> {
     return (await readSpecFile(this.file, { cwd: this.folder, env: process.env })).spec;
   }
@@ -180,6 +173,7 @@ test("a renewal and a CRL that are only due hold up no other change", async () =
 
 test.each(["3.4.23", "3.7.3"])(
   "a revocation on etcd %s shuts out only that person, whose machine says so",
+  { tags: ["promise/people"] },
   async (version) => {
     const laptop = await start(version, "tls: { revocation: true }");
     const [ann, bob] = [await team.give("ann", { withCaKey: true }), await team.give("bob")];
@@ -200,7 +194,6 @@ test.each(["3.4.23", "3.7.3"])(
       expect(await ann.ends(1, ...command)).toContain(`certificate (ann) was revoked on ${day}`);
     expect(await team.isServed(ann)).toBe(false);
   },
-  600_000,
 );
 
 test("serve alerts that its certificate is refused, and not that the cluster is down", async () => {

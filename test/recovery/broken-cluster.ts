@@ -5,7 +5,6 @@ import { join } from "node:path";
 import { readSpecFile } from "../../src/cluster-file/load.ts";
 import { memberNamed } from "../../src/cluster-file/spec.ts";
 import { loadSpec, openWorld } from "../../src/index.ts";
-import type { Ended } from "../cli/quorate.ts";
 import { DatabaseCluster } from "../maintenance/database-cluster.ts";
 import { etcdFolder } from "../support/etcd-binaries.ts";
 import { until } from "../support/until.ts";
@@ -24,16 +23,9 @@ export class BrokenCluster extends DatabaseCluster {
     await until(() => pids.every(hasEnded));
   }
 
-  #exported: Promise<Ended> | undefined;
-
-  /** The environment for etcdctl does not change, and each call of quorate takes a while. */
-  override must(...args: readonly string[]): Promise<Ended> {
-    return args.join(" ") === "export etcdctl" ? (this.#exported ??= super.must(...args)) : super.must(...args);
-  }
-
   /** Repeats a command of etcdctl at one member until it works. */
   async etcdctlAt(name: string, ...args: readonly string[]): Promise<string> {
-    const { stdout } = await this.must("export", "etcdctl");
+    const stdout = await this.etcdctlVariables();
     const spec = await loadSpec(join(this.folder, "cluster.yaml"));
     const script = `${stdout}\nETCDCTL_ENDPOINTS=${memberNamed(spec, name).client.url} exec "$0" "$@"`;
     const argv = ["-c", script, join(etcdFolder(this.version), "etcdctl"), "--command-timeout=2s", ...args];

@@ -17,7 +17,7 @@ const maps = "/api/v1/namespaces/default/configmaps";
 const timeoutMs = 240_000;
 
 test("kube-apiserver and Patroni go on when the survivor has missed 13,000 writes and ten elections", async () => {
-  const { endpoints, files } = clientOptions((await cluster.must("export", "etcdctl")).stdout);
+  const { endpoints, files } = clientOptions(await cluster.etcdctlVariables());
   const etcd = { endpoints, files: files! };
   const kubernetes = await startApiServer(cluster.folder, etcd);
   const patroni = startPatroni(cluster.folder, etcd);

@@ -163,7 +163,7 @@ test.concurrent.each(onVersion("3.4.23", testedVersions))(
       "enable-v2": "true",
       "snapshot-count": version === "3.4.23" ? "1000" : "20",
     });
-    const exported = (await cluster.must("export", "etcdctl")).stdout;
+    const exported = await cluster.etcdctlVariables();
     const v2 = (path: string, ...words: string[]) => {
       const tls = '--cacert "$ETCDCTL_CACERT" --cert "$ETCDCTL_CERT" --key "$ETCDCTL_KEY"';
       const script = `${exported}\nexec curl -sS --noproxy '*' ${tls} "\${ETCDCTL_ENDPOINTS##*,}/v2/keys$0" "$@"`;

@@ -24,10 +24,6 @@ export class ReleasedCluster extends BrokenCluster {
     return quickMain(this.#release.folder);
   }
 
-  at(path: string): string {
-    return join(this.folder, path);
-  }
-
   /** The release writes the cluster file. @param more lines to add; their `auth` replaces the release's */
   async initByRelease(more = ""): Promise<void> {
     await this.releasedMust("init", "--hosts", "local", "--name", "trial", "--etcd", this.version);

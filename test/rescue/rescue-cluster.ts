@@ -41,12 +41,6 @@ export class RescueCluster extends LocalOperator {
     return ended;
   }
 
-  async must(...args: readonly string[]): Promise<Ended> {
-    const ended = await this.quorate(...args);
-    if (ended.code !== 0) throw new Error(`quorate ${args.join(" ")} ended with ${ended.code}`);
-    return ended;
-  }
-
   /** Makes the cluster one of so many members. */
   async up(members: number): Promise<void> {
     const { version, snapshotCount, hasV2 } = this.#case;

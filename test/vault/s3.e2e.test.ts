@@ -97,7 +97,7 @@ test("backups in S3 are proven and pruned, except the locked ones, and a flipped
   ]);
   expect((await site.must("backup", "prune", "--dry-run")).stdout).toMatch(/keep .* 0001-.* locked/);
   flipByte(join(server.data, `locking/free/backups/${backups[0]?.name}/snapshot.db.gz`));
-  await site.ends(3, "E_BACKUP_DAMAGED", "backup", "verify");
+  await site.prints(3, "E_BACKUP_DAMAGED", "backup", "verify");
 });
 
 test("an archive in S3 is replayed", async () => {
@@ -107,5 +107,5 @@ test("an archive in S3 is replayed", async () => {
   await site.must("backup");
   await site.inWorld(async (_spec, _world, member) => (await member.keys()).kv.put("key", "only in the archive"));
   await site.must("archive", "--once");
-  await site.ends(0, "only in the archive", "keys", "get", "--from", "latest", "key", "--revision", "latest");
+  await site.prints(0, "only in the archive", "keys", "get", "--from", "latest", "key", "--revision", "latest");
 });

@@ -83,7 +83,7 @@ export async function builtCluster(setting: Setting): Promise<Staged> {
   const cluster = new DatabaseCluster(setting.version);
   setting.atEnd(() => cluster.leave());
   await cluster.start();
-  const exported = clientOptions((await cluster.must("export", "etcdctl")).stdout);
+  const exported = clientOptions(await cluster.etcdctlVariables());
   const files = must(exported.files, "the cluster has TLS");
   const read = (path: string): string => readFileSync(path, "utf8");
   const identity = { ca: read(files.ca), cert: read(files.cert), key: read(files.key) };
