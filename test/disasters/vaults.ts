@@ -6,21 +6,28 @@ import { generateX25519Identity, identityToRecipient } from "age-encryption";
 import { expect } from "vitest";
 import type { BackupRow } from "../../src/data/backup/rows.ts";
 import { said } from "../lab/operator.ts";
-import type { Scene } from "./scene.ts";
+import type { Cluster } from "../harness/cluster.ts";
+import type { OwnUnits } from "../harness/drivers/own-units.ts";
 
 export const vaultHost = { name: "vault", address: "10.66.3.90" };
 
 /** Writes a cluster file with new, encrypted vaults. @param which the vaults that it lists */
-export async function newVaults(scene: Scene, which: readonly ("far" | "near")[] = ["far"], more: object = {}) {
+export async function newVaults(
+  cluster: Cluster<OwnUnits>,
+  which: readonly ("far" | "near")[] = ["far"],
+  more: object = {},
+) {
   const [host, path, identity] = [
-    scene.lab.host(vaultHost.name),
+    cluster.place.lab.host(vaultHost.name),
     `/srv/${randomUUID()}`,
     await generateX25519Identity(),
   ];
-  const urls = { far: `ssh://root@vault${path}`, near: join(scene.operator.folder, path) };
-  writeFileSync(join(scene.operator.folder, "identity"), identity);
+  const urls = { far: `ssh://root@vault${path}`, near: join(cluster.place.operator.folder, path) };
+  writeFileSync(join(cluster.place.operator.folder, "identity"), identity);
   const encrypt = { recipients: [await identityToRecipient(identity)], identity: "identity" };
-  await scene.rewrite({ more: `backup: ${JSON.stringify({ to: which.map((one) => urls[one]), encrypt, ...more })}` });
+  await cluster.place.rewrite({
+    more: `backup: ${JSON.stringify({ to: which.map((one) => urls[one]), encrypt, ...more })}`,
+  });
   return {
     ...{ host, path, ...urls },
     /** A file of a backup in the far vault, as this machine sees it. */
@@ -33,9 +40,9 @@ export async function newVaults(scene: Scene, which: readonly ("far" | "near")[]
 }
 
 /** Takes a backup, which must contain every write that was acknowledged before. */
-export async function backUp(scene: Scene, { code = 0, args = [] as string[], env = {} } = {}) {
-  const acknowledged = await scene.clients.write();
-  const ended = await scene.operator.quorate(["backup", "--json", ...args], { env });
+export async function backUp(cluster: Cluster<OwnUnits>, { code = 0, args = [] as string[], env = {} } = {}) {
+  const acknowledged = await cluster.place.clients.write();
+  const ended = await cluster.place.operator.quorate(["backup", "--json", ...args], { env });
   expect(ended.code, said(ended)).toBe(code);
   const { backup, problems } = JSON.parse(ended.stdout) as { backup: BackupRow; problems: object[] };
   expect(Number(backup.revision)).toBeGreaterThanOrEqual(acknowledged);
@@ -43,20 +50,28 @@ export async function backUp(scene: Scene, { code = 0, args = [] as string[], en
 }
 
 /** Loses all data, and restores it. The result must be that of this backup. */
-export async function restoresTo(scene: Scene, { revision }: BackupRow, ...args: readonly string[]): Promise<void> {
-  await scene.wipe();
-  await scene.must("restore", "--yes", ...args);
-  await scene.clients.expectKept(revision);
+export async function restoresTo(
+  cluster: Cluster<OwnUnits>,
+  { revision }: BackupRow,
+  ...args: readonly string[]
+): Promise<void> {
+  await cluster.place.wipe();
+  await cluster.must("restore", "--yes", ...args);
+  await cluster.place.clients.expectKept(revision);
 }
 
 /** A restore fails with this code, and the cluster has lost nothing. */
-export async function refusesRestore(scene: Scene, code: string, ...args: readonly string[]): Promise<void> {
-  await scene.fails(code, "restore", "--yes", ...args);
-  await scene.clients.expectKept();
+export async function refusesRestore(
+  cluster: Cluster<OwnUnits>,
+  code: string,
+  ...args: readonly string[]
+): Promise<void> {
+  await cluster.fails(code, "restore", "--yes", ...args);
+  await cluster.place.clients.expectKept();
 }
 
 /** Adds 270 kB that cannot be compressed, so that a transfer has a middle. */
-export async function addBallast({ operator }: Scene): Promise<void> {
+export async function addBallast({ place: { operator } }: Cluster<OwnUnits>): Promise<void> {
   for (const key of ["a", "b", "c"])
     expect((await operator.etcdctl(["put", key, randomBytes(90_000).toString("base64")])).code).toBe(0);
 }

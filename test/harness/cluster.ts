@@ -53,6 +53,14 @@ export class Cluster<Place extends Driver = Driver> {
     return ended;
   }
 
+  /** As `run`, and it must fail with this text, such as an error's code. */
+  async fails(text: string, ...words: readonly string[]): Promise<Answer> {
+    const ended = await this.run(...words);
+    expect(said(ended)).toContain(text);
+    expect(ended.code, said(ended)).not.toBe(0);
+    return ended;
+  }
+
   /** Runs `doctor --fix --yes` with a short sample. */
   fix(...flags: readonly string[]): Promise<Answer> {
     return this.run("doctor", "--sample", "0.5", "--fix", "--yes", ...flags);

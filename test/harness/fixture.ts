@@ -11,6 +11,11 @@ export interface Fixtures<Place extends Driver> {
 
 export type ClusterTest<Place extends Driver = Driver> = TestAPI<Fixtures<Place>>;
 
+export interface FixtureOptions {
+  /** For tests that do not build on each other: after one has failed, the next gets a new cluster. */
+  readonly isReplacedAfterFailure?: boolean;
+}
+
 /** The first lab with kubeadm on a machine has to install its nodes. */
 const openMs = 1_800_000;
 
@@ -19,11 +24,16 @@ const openMs = 1_800_000;
  * clusters of the tests that it leaves out.
  * @param open resolves when all members serve
  */
-export function testOn<Place extends Driver>(open: () => Promise<Place>): ClusterTest<Place> {
+export function testOn<Place extends Driver>(
+  open: () => Promise<Place>,
+  options: FixtureOptions = {},
+): ClusterTest<Place> {
   let shared: Cluster<Place> | undefined;
   let opening: Promise<Cluster<Place>> | undefined;
 
   async function opened(): Promise<Cluster<Place>> {
+    await shared?.place.remove();
+    shared = undefined;
     shared = new Cluster(await open());
     await shared.write("first");
     await shared.acceptObjects();
@@ -34,7 +44,10 @@ export function testOn<Place extends Driver>(open: () => Promise<Place>): Cluste
     const cluster = await (opening ??= opened());
     cluster.terminal = cluster.place;
     cluster.transcript.length = 0;
-    onTestFailed(async () => console.error([...cluster.transcript, await cluster.place.lastOutput?.()].join("\n")));
+    onTestFailed(async () => {
+      if (options.isReplacedAfterFailure === true) opening = undefined;
+      console.error([...cluster.transcript, await cluster.place.lastOutput?.()].join("\n"));
+    });
   }, openMs);
   afterAll(() => shared?.place.remove());
 

@@ -2,49 +2,54 @@
 import { appendFile, readFile, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { Scene } from "../disasters/scene.ts";
+import { Cluster } from "../harness/cluster.ts";
+import { OwnUnits } from "../harness/drivers/own-units.ts";
 import { opensslCa, opensslLeaf } from "../pki/openssl.ts";
-import { recover } from "../recovery/lab-scene.ts";
+import { recover } from "../disasters/recovering.ts";
 import { trust } from "./adopt-each.ts";
 import { tutorialCertificates, type TutorialFiles } from "./by-hand.ts";
 import { buildByRow, type Row } from "./by-row.ts";
-import { until, type Ended } from "./execute.ts";
+import type { Answer } from "../harness/place.ts";
+import { until } from "./execute.ts";
 import type { LabHost } from "./host.ts";
 import { createLab } from "./lab.ts";
-import { Operator, said } from "./operator.ts";
+import { said } from "./operator.ts";
 
-let scene: Scene;
+let cluster: Cluster<OwnUnits>;
 let files: TutorialFiles;
 let hosts: readonly [LabHost, LabHost, LabHost];
 
 beforeAll(async () => {
   const lab = await createLab();
-  scene = new Scene(lab, await Operator.of(lab), {});
+  cluster = new Cluster(await OwnUnits.of(lab));
   hosts = [lab.host("etcd-host0"), lab.host("etcd-host1"), lab.host("etcd-host2")];
   const addresses = hosts.map(({ address }) => address);
-  files = await tutorialCertificates(scene.operator.folder, addresses);
+  files = await tutorialCertificates(cluster.place.operator.folder, addresses);
 });
-afterAll(() => scene.lab.destroy());
+afterAll(() => cluster.place.lab.destroy());
 
 const onAll = (script: string): Promise<string[]> => Promise.all(hosts.map((host) => host.must(script)));
 const stop = "systemctl kill -s KILL kv; systemctl stop kv";
 const wipe = `${stop}; rm -rf /srv/kv/*`;
-const words = (ended: Ended): string => said(ended).replace(/\s+/g, " ");
+const words = (ended: Answer): string => said(ended).replace(/\s+/g, " ");
 
-const etcdctl = (host: LabHost, ...args: readonly string[]): Promise<Ended> =>
-  scene.lab.run([join(scene.operator.etcd, "etcdctl"), ...trust, `--endpoints=https://${host.address}:2379`, ...args], {
-    cwd: scene.operator.folder,
-  });
+const etcdctl = (host: LabHost, ...args: readonly string[]): Promise<Answer> =>
+  cluster.place.lab.run(
+    [join(cluster.place.operator.etcd, "etcdctl"), ...trust, `--endpoints=https://${host.address}:2379`, ...args],
+    {
+      cwd: cluster.place.operator.folder,
+    },
+  );
 
 /** A new cluster with a user, a folder and a unit of its own, and one key. Nothing is left of the one before. */
 async function build({ prepare = "", ...row }: Partial<Row> = {}): Promise<void> {
   const remains = "/srv/kv* /var/lib/quorate /etc/kubernetes/ssl /etc/systemd/system/kv.service";
   await onAll(`${stop}; rm -rf ${remains}; id store || useradd --system store`);
-  await rm(scene.operator.file, { force: true });
-  await rm(join(scene.operator.folder, ".quorate"), { recursive: true, force: true });
+  await rm(cluster.place.operator.file, { force: true });
+  await rm(join(cluster.place.operator.folder, ".quorate"), { recursive: true, force: true });
   const own = { saidBy: [], unit: "kv", data: "/srv/kv", service: ["User=store"] };
   const owned = `${prepare}\nchown -R store: /srv/kv /etc/kubernetes/ssl/*`;
-  await buildByRow(scene.lab, { ...own, ...row, prepare: owned }, files, "3.5.30");
+  await buildByRow(cluster.place.lab, { ...own, ...row, prepare: owned }, files, "3.5.30");
   expect((await etcdctl(hosts[0], "put", "/kept", "by hand")).code).toBe(0);
   await expectServed(hosts);
 }
@@ -73,19 +78,22 @@ async function adopt(up: readonly LabHost[], ...more: readonly string[]): Promis
 systemctl is-active -q kv || find /srv/kv -printf '%p %s %T@ %u %m\\n' | sort`;
   const state = (): Promise<string[]> => Promise.all(up.map((host) => host.must(script)));
   const before = await state();
-  const adopted = await scene.must(...adopting, ...more, "--yes");
+  const adopted = await cluster.must(...adopting, ...more, "--yes");
   expect(await state()).toEqual(before);
-  await appendFile(scene.operator.file, `release: { sources: [given], from: ${scene.operator.etcd} }\n`);
+  await appendFile(
+    cluster.place.operator.file,
+    `release: { sources: [given], from: ${cluster.place.operator.etcd} }\n`,
+  );
   return words(adopted);
 }
 
 async function expectRepaired(): Promise<void> {
   await expectServed(hosts);
-  expect((await scene.must("plan")).stdout).toContain("Nothing to do");
+  expect((await cluster.must("plan")).stdout).toContain("Nothing to do");
 }
 
 test("recovers a cluster without a quorum whose peers have a CA of their own, and keeps the CAs apart", async () => {
-  const { folder } = scene.operator;
+  const { folder } = cluster.place.operator;
   const peerCa = opensslCa(folder, "peer-ca", ["-days", "3650"]);
   const peer = opensslLeaf(folder, "peer-ca", "peer", { names: hosts.map(({ address }) => `IP:${address}`).join(",") });
   const paths = { "trusted-ca": peerCa.cert, cert: peer.cert, key: peer.key };
@@ -98,15 +106,15 @@ test("recovers a cluster without a quorum whose peers have a CA of their own, an
   });
   await Promise.all([hosts[1].must(wipe), hosts[2].must(wipe)]);
 
-  const look = words(await scene.must(...adopting, "--look"));
+  const look = words(await cluster.must(...adopting, "--look"));
   expect(look).toContain("another CA for peers than for clients");
   expect(look).toContain("nothing is in /srv/kv");
   expect(await onAll("ls /var/lib | grep quorate; true")).toEqual(["", "", ""]);
 
   await adopt(hosts, "--ca-key", "ca-key.pem", "--peer-cacert", "peer-ca.pem", "--peer-ca-key", "peer-ca-key.pem");
-  await scene.must(...recover, "--keep-uncommitted");
+  await cluster.must(...recover, "--keep-uncommitted");
   await expectRepaired();
-  await scene.must("certs", "renew", "--force", "--yes");
+  await cluster.must("certs", "renew", "--force", "--yes");
 
   // Without names, a certificate is accepted from any address, so only its CA decides.
   const askPeerPort = async (ca: string): Promise<string> => {
@@ -118,7 +126,7 @@ require("node:https").get(url, { ca: read(ca), cert: read(cert), key: read(key) 
   process.exit();
 }).on("error", () => console.log("refused"));`;
     const url = `https://${hosts[1].address}:2380/members`;
-    return (await scene.lab.run([process.execPath, "-e", script, url, peerCa.cert, cert, key])).stdout.trim();
+    return (await cluster.place.lab.run([process.execPath, "-e", script, url, peerCa.cert, cert, key])).stdout.trim();
   };
   expect([await askPeerPort("peer-ca"), await askPeerPort("ca")]).toEqual(["200", "refused"]);
 });
@@ -130,7 +138,7 @@ test("starts a stopped cluster with its own units, and rebuilds the member that 
   const adopted = await adopt(hosts);
   expect(adopted).toContain("the member list is from the disk of");
   expect(adopted).toContain("version 3.5.30 is that of its binary");
-  await scene.must(...recover);
+  await cluster.must(...recover);
   await expectRepaired();
   expect(await hosts[0].must("systemctl cat kv")).toBe(unit);
 });
@@ -140,7 +148,7 @@ test("restores a snapshot of etcdctl into a cluster that has lost all its data",
   expect((await etcdctl(hosts[0], "snapshot", "save", "by-hand.db")).code).toBe(0);
   await onAll(wipe);
   expect(await adopt(hosts)).toContain("no disk has a member list");
-  await scene.must("restore", "--snapshot", "by-hand.db", "--yes");
+  await cluster.must("restore", "--snapshot", "by-hand.db", "--yes");
   await expectRepaired();
 });
 
@@ -149,7 +157,7 @@ test("continues from a stopped member when the other hosts are gone", async () =
   await Promise.all([hosts[0].must(stop), hosts[1].powerLoss(), hosts[2].powerLoss()]);
   const gone = ["--gone", "etcd-host1", "--gone", "etcd-host2"];
   expect(await adopt([hosts[0]], ...gone)).toContain("its host was not read");
-  const recovered = await scene.operator.quorate([...recover, ...gone, "--keep-uncommitted"]);
+  const recovered = await cluster.place.operator.quorate([...recover, ...gone, "--keep-uncommitted"]);
   // 3: the members of the two hosts are still missing.
   expect(recovered.code, said(recovered)).toBe(3);
   await expectServed([hosts[0]]);

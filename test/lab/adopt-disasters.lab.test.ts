@@ -2,9 +2,10 @@
 import { appendFile, rm } from "node:fs/promises";
 import { expect, onTestFinished, test } from "vitest";
 import { debian } from "../adopt/layouts.ts";
-import { Scene } from "../disasters/scene.ts";
+import { Cluster } from "../harness/cluster.ts";
+import { OwnUnits } from "../harness/drivers/own-units.ts";
 import { backUp } from "../disasters/restoring.ts";
-import { recover } from "../recovery/lab-scene.ts";
+import { recover } from "../disasters/recovering.ts";
 import { oneOf } from "../support/matrix.ts";
 import { trust } from "./adopt-each.ts";
 import { buildByTutorial, tutorialCertificates } from "./by-hand.ts";
@@ -51,26 +52,26 @@ const cells = Object.entries(builders).flatMap((builder, index) =>
 
 test.each(cells)("%s after adopting a cluster with %s", async (verb, _, build) => {
   const lab = await createLab({ resolves: true });
-  const scene = new Scene(lab, await Operator.of(lab), {});
+  const cluster = new Cluster(await OwnUnits.of(lab));
   onTestFinished(() => {
-    scene.clients.stop();
+    cluster.place.clients.stop();
     return lab.destroy();
   });
-  const { operator, clients } = scene;
+  const { operator, clients } = cluster.place;
   await rm(operator.file);
-  await scene.must("adopt", "10.64.3.7", "--ssh-user", "root", "--name", "lab", ...(await build(operator)), "--yes");
+  await cluster.must("adopt", "10.64.3.7", "--ssh-user", "root", "--name", "lab", ...(await build(operator)), "--yes");
   await appendFile(operator.file, `release: { sources: [given], from: ${operator.etcd} }\n`);
   await clients.start();
-  const promised = verb === "restore" ? await backUp(scene) : Infinity;
-  await scene.wipe([lab.host("etcd-host1")]);
+  const promised = verb === "restore" ? await backUp(cluster) : Infinity;
+  await cluster.place.wipe([lab.host("etcd-host1")]);
   await clients.write();
-  await scene.wipe([lab.host("etcd-host2")]);
-  await scene.must(...(verb === "restore" ? ["restore", "--yes"] : [...recover, "--keep-uncommitted"]));
+  await cluster.place.wipe([lab.host("etcd-host2")]);
+  await cluster.must(...(verb === "restore" ? ["restore", "--yes"] : [...recover, "--keep-uncommitted"]));
   await lab.host("etcd-host0").reboot();
   await clients.write();
   // Without a quorum, only its peer port shows that the first member has started.
   await Promise.all(lab.hosts.map((host) => host.must("systemctl stop etcd")));
-  await scene.must("up", "--yes");
+  await cluster.must("up", "--yes");
   await clients.expectKept(promised);
-  expect((await scene.must("plan")).stdout).toContain("Nothing to do");
+  expect((await cluster.must("plan")).stdout).toContain("Nothing to do");
 });

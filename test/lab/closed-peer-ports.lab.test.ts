@@ -6,7 +6,7 @@ import { readdirSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import type { CertificateRow } from "../../src/jobs/certs/certificate-rows.ts";
-import { forbidForwarding } from "../recovery/lab-scene.ts";
+import { forbidForwarding } from "../disasters/recovering.ts";
 import { must } from "./execute.ts";
 import type { LabHost } from "./host.ts";
 import { createLab, type Lab } from "./lab.ts";

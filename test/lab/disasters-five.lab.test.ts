@@ -1,7 +1,7 @@
 /** Only a cluster of five can lose its quorum and have two survivors. */
 import { expect } from "vitest";
 import { disastersOf } from "../disasters/disaster.ts";
-import { hostsOf, recover } from "../recovery/lab-scene.ts";
+import { hostsOf, recover } from "../disasters/recovering.ts";
 import { tutorialHosts } from "./lab.ts";
 
 const hosts = [
@@ -13,18 +13,18 @@ const disaster = disastersOf(() => ({ members: hosts.map(({ name }) => name), ve
 disaster(
   "three of five members are lost; a stale and a fresh one survive",
   "`recover` chooses the fresh one and explains why; nothing is lost",
-  async (scene) => {
-    const [stale, fresh, third] = hostsOf(scene);
+  async (cluster, place) => {
+    const [stale, fresh, third] = hostsOf(cluster);
     // Their data folders are mount points, as on hosts with a disk for etcd.
     for (const host of [fresh, stale]) await host.must("mount --bind /var/lib/etcd /var/lib/etcd");
     await stale.must("systemctl stop etcd");
-    await scene.wipe([third]);
-    await scene.clients.write();
-    await scene.wipe(scene.lab.hosts.slice(3));
-    await scene.rewrite({ members: [stale.name, fresh.name, third.name] });
-    const { stdout } = await scene.must(...recover, "--keep-uncommitted");
+    await place.wipe([third]);
+    await place.clients.write();
+    await place.wipe(place.lab.hosts.slice(3));
+    await place.rewrite({ members: [stale.name, fresh.name, third.name] });
+    const { stdout } = await cluster.must(...recover, "--keep-uncommitted");
     expect(stdout).toContain("etcd-host1 is ahead of etcd-host0");
-    await scene.clients.expectKept();
+    await place.clients.expectKept();
     expect(await stale.must("ls /var/lib/etcd/member.aside-*/snap")).toContain("db");
   },
 );

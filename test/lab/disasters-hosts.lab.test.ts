@@ -23,55 +23,55 @@ const disaster = disastersOf(
 disaster(
   "One host is lost, and the data is needed as it was",
   "refused while the file names that host; restored onto the two others and a new one",
-  async (scene) => {
-    const revision = await backUp(scene);
-    await scene.lab.host("etcd-host2").powerLoss();
-    await scene.fails("a restore needs every host", "restore", "--yes");
-    await scene.rewrite({ members: ["etcd-host0", "etcd-host1", "new1"] });
-    expect((await scene.must("restore", "--yes")).stdout).toContain("E_OLD_MEMBER");
-    await scene.clients.expectKept(revision);
+  async (cluster, place) => {
+    const revision = await backUp(cluster);
+    await place.lab.host("etcd-host2").powerLoss();
+    await cluster.fails("a restore needs every host", "restore", "--yes");
+    await place.rewrite({ members: ["etcd-host0", "etcd-host1", "new1"] });
+    expect((await cluster.must("restore", "--yes")).stdout).toContain("E_OLD_MEMBER");
+    await place.clients.expectKept(revision);
   },
 );
 
 disaster(
   "Two hosts are lost, and return after the restore",
   "restored onto other names and addresses; the old members cannot join or change the new cluster",
-  async (scene) => {
-    const revision = await backUp(scene);
-    const lost = ["etcd-host0", "etcd-host1"].map((name) => scene.lab.host(name));
+  async (cluster, place) => {
+    const revision = await backUp(cluster);
+    const lost = ["etcd-host0", "etcd-host1"].map((name) => place.lab.host(name));
     await Promise.all(lost.map((host) => host.powerLoss()));
-    await scene.rewrite({ members: ["new1", "new2", "new3"] });
-    await scene.must("restore", "--yes");
-    await scene.clients.follow();
-    await scene.clients.write();
+    await place.rewrite({ members: ["new1", "new2", "new3"] });
+    await cluster.must("restore", "--yes");
+    await place.clients.follow();
+    await place.clients.write();
     await Promise.all(lost.map((host) => host.boot()));
-    await scene.clients.expectKept(revision);
-    expect(await voters(scene.operator)).toEqual(["new1", "new2", "new3"]);
+    await place.clients.expectKept(revision);
+    expect(await voters(place.operator)).toEqual(["new1", "new2", "new3"]);
   },
 );
 
 disaster(
   "All three hosts and the operator's machine are lost",
   "`restore --vault` writes the cluster file and the CA, and restores onto new hosts; backups continue",
-  async (scene) => {
-    const { lab, operator: old } = scene;
-    const revision = await backUp(scene);
+  async (cluster, place) => {
+    const { lab, operator: old } = place;
+    const revision = await backUp(cluster);
     const caOf = ({ folder }: Operator): string => readFileSync(join(folder, ".quorate/lab/pki/ca.pem"), "utf8");
     const [file, ca, key] = [readFileSync(old.file, "utf8"), caOf(old), join(lab.folder, "signing.pem")];
     renameSync(join(old.folder, ".quorate/lab/signing/key.pem"), key);
     rmSync(old.folder, { recursive: true });
-    await Promise.all((scene.options.members ?? []).map((name) => lab.host(name).powerLoss()));
-    scene.operator = await Operator.of(lab, { folder: mkdtempSync(join(lab.folder, "clean-")) });
-    rmSync(scene.operator.file);
+    await Promise.all((place.options.members ?? []).map((name) => lab.host(name).powerLoss()));
+    place.operator = await Operator.of(lab, { folder: mkdtempSync(join(lab.folder, "clean-")) });
+    rmSync(place.operator.file);
     const from = ["restore", "--yes", "--vault", join(lab.folder, "vault"), "--identity", join(lab.folder, "age.key")];
-    await scene.fails("E_BACKUP_SIGNATURE", ...from);
-    await scene.fails("a restore needs every host", ...from, "--signing-key", key);
-    expect(readFileSync(scene.operator.file, "utf8")).toBe(file);
-    await scene.rewrite({ members: ["new4", "new5", "new6"] });
-    await scene.must(...from, "--signing-key", key);
-    await scene.clients.expectKept(revision);
-    expect(caOf(scene.operator)).toBe(ca);
-    await scene.must("backup");
+    await cluster.fails("E_BACKUP_SIGNATURE", ...from);
+    await cluster.fails("a restore needs every host", ...from, "--signing-key", key);
+    expect(readFileSync(place.operator.file, "utf8")).toBe(file);
+    await place.rewrite({ members: ["new4", "new5", "new6"] });
+    await cluster.must(...from, "--signing-key", key);
+    await place.clients.expectKept(revision);
+    expect(caOf(place.operator)).toBe(ca);
+    await cluster.must("backup");
   },
   { tags: ["promise/all-lost"] },
 );

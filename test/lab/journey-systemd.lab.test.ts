@@ -2,13 +2,14 @@
  * The short way through quorate's own units, on Debian 13.
  * @module-tag promise/units
  */
-import { ownUnits } from "../harness/drivers/own-units.ts";
+import { OwnUnits } from "../harness/drivers/own-units.ts";
 import { testOn } from "../harness/fixture.ts";
 import { harm } from "../harness/harms.ts";
 import { beforeFault, journey } from "../harness/repairs.ts";
-import { recover } from "../recovery/lab-scene.ts";
+import { recover } from "../disasters/recovering.ts";
+import { createLab } from "./lab.ts";
 
-const test = testOn(() => ownUnits({ hasDebian13: () => true }));
+const test = testOn(async () => OwnUnits.up(await createLab({ hasDebian13: () => true })));
 
 journey(test);
 

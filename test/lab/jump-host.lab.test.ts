@@ -3,8 +3,9 @@ import { readdir, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { Scene } from "../disasters/scene.ts";
-import { recover } from "../recovery/lab-scene.ts";
+import { Cluster } from "../harness/cluster.ts";
+import { OwnUnits } from "../harness/drivers/own-units.ts";
+import { recover } from "../disasters/recovering.ts";
 import { partition } from "./faults.ts";
 import { createLab, tutorialHosts, type Lab } from "./lab.ts";
 import { healthLine, Operator, said } from "./operator.ts";
@@ -67,14 +68,14 @@ describe("three hosts behind a jump host", () => {
     "get their data back with `%s`, also for a login that needs sudo",
     async (...verb) => {
       const options = { members, jump: "root@gate", user: "ops", folder: operator.folder };
-      const scene = new Scene(lab, await Operator.of(lab, options), options);
+      const cluster = new Cluster(await OwnUnits.of(lab, options));
       await writeFile(join(operator.folder, "keys.jsonl"), `{"type":"key","key":"kept","value":"by ${verb[0]}"}\n`);
-      await scene.must("import", "keys", "keys.jsonl", "--partial", "--yes");
-      await scene.must("backup");
-      await scene.wipe(members.slice(1).map((name) => lab.host(name)));
-      await scene.must(...verb);
-      expect((await scene.must("export", "keys")).stdout).toContain(`by ${verb[0]}`);
-      await scene.must("plan");
+      await cluster.must("import", "keys", "keys.jsonl", "--partial", "--yes");
+      await cluster.must("backup");
+      await cluster.place.wipe(members.slice(1).map((name) => lab.host(name)));
+      await cluster.must(...verb);
+      expect((await cluster.must("export", "keys")).stdout).toContain(`by ${verb[0]}`);
+      await cluster.must("plan");
     },
   );
 

@@ -129,8 +129,8 @@ export class Operator {
   async exportedEtcdctl(overrides: Readonly<Record<string, string>> = {}) {
     const more = Object.entries(overrides).map(([name, value]) => `export ${name}='${value}'\n`);
     const script = `${await this.#etcdctlVariables()}\n${more.join("")}exec "$0" "$@"`;
-    return (args: readonly string[]) =>
-      this.lab.run(["sh", "-c", script, join(this.etcd, "etcdctl"), ...args], { cwd: this.folder });
+    return (args: readonly string[], input = "") =>
+      this.lab.run(["sh", "-c", script, join(this.etcd, "etcdctl"), ...args], { cwd: this.folder, input });
   }
 
   async #etcdctlVariables(): Promise<string> {
@@ -155,4 +155,4 @@ export const healthLine = (address: string): RegExp =>
   );
 
 /** Exit code and output of a command, for the message of a failed assertion. */
-export const said = (ended: Ended): string => `exit ${ended.code}\n${ended.stdout}\n${ended.stderr}`;
+export const said = (ended: Omit<Ended, "took">): string => `exit ${ended.code}\n${ended.stdout}\n${ended.stderr}`;

@@ -6,7 +6,7 @@ import { expectEditTakesEffect } from "../harness/judge.ts";
 import { expectRepair, expectSnapshotRestored } from "../harness/repairs.ts";
 import { tutorial } from "./set-ups/on-hosts.ts";
 
-const test = testOn(() => Units.of(tutorial));
+const test = testOn(() => Units.of(tutorial), { isReplacedAfterFailure: true });
 
 test.for([
   { fault: "a stopped member", hit: 1 },

@@ -1,11 +1,12 @@
 /** What the disasters of `quorate recover` share. */
 import { expect } from "vitest";
-import type { Scene } from "../disasters/scene.ts";
+import type { Cluster } from "../harness/cluster.ts";
+import type { OwnUnits } from "../harness/drivers/own-units.ts";
 import type { LabHost } from "../lab/host.ts";
 import { said } from "../lab/operator.ts";
-import { diagnosisIn, type PrintedDiagnosis } from "./output.ts";
+import { diagnosisIn, type PrintedDiagnosis } from "../recovery/output.ts";
 
-export const hostsOf = ({ lab }: Scene): [LabHost, LabHost, LabHost] => [
+export const hostsOf = ({ place: { lab } }: Cluster<OwnUnits>): [LabHost, LabHost, LabHost] => [
   lab.host("etcd-host0"),
   lab.host("etcd-host1"),
   lab.host("etcd-host2"),
@@ -15,11 +16,14 @@ export const recover = ["recover", "--yes", "--name", "lab", "--bump-revision", 
 
 export const gone = (...hosts: readonly LabHost[]): string[] => hosts.flatMap(({ name }) => ["--gone", name]);
 
-export const diagnosisOf = async ({ operator }: Scene, ...args: readonly string[]): Promise<PrintedDiagnosis> =>
+export const diagnosisOf = async (
+  { place: { operator } }: Cluster<OwnUnits>,
+  ...args: readonly string[]
+): Promise<PrintedDiagnosis> =>
   diagnosisIn((await operator.quorate(["recover", "--dry-run", "--json", ...args])).stdout);
 
 /** Run `quorate ARGS`, which must end as a partial success. @returns its output on one line */
-export async function inPart({ operator }: Scene, ...args: readonly string[]): Promise<string> {
+export async function inPart({ place: { operator } }: Cluster<OwnUnits>, ...args: readonly string[]): Promise<string> {
   const ended = await operator.quorate(args);
   expect(ended.code, said(ended)).toBe(3);
   return said(ended).replaceAll(/\s+/g, " ");
