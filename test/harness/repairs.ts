@@ -1,6 +1,7 @@
 /** The repairs that are the same in every place. Plain units get all of them, and each other place a few. */
 import { join } from "node:path";
 import { expect } from "vitest";
+import { consenting, withYes } from "./advice/consent.ts";
 import type { Cluster } from "./cluster.ts";
 import type { Units } from "./drivers/units.ts";
 import { insist, makeLeader, putKeys } from "./etcdctl.ts";
@@ -13,12 +14,9 @@ import type { Answer, Driver } from "./place.ts";
 export type Repair = "doctor --fix" | "recover";
 
 /** Runs the repair with consent, and gives the cluster's name if quorate asks for it. */
-export async function repair(cluster: Cluster, how: Repair): Promise<Answer> {
-  const run = (...flags: string[]): Promise<Answer> =>
-    how === "recover" ? cluster.run("recover", "--yes", ...flags) : cluster.fix(...flags);
-  const ended = await run();
-  const name = ended.code === 0 ? undefined : /give --yes --name (\S+)/.exec(`${ended.stdout}${ended.stderr}`)?.[1];
-  return name === undefined ? ended : await run("--name", name);
+export function repair(cluster: Cluster, how: Repair): Promise<Answer> {
+  const words = how === "recover" ? ["recover"] : ["doctor", "--sample", "0.5", "--fix"];
+  return consenting((args) => cluster.run(...args), withYes(words));
 }
 
 /** Makes the first member the leader, and waits until every member has a new write. */
