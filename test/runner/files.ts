@@ -2,7 +2,7 @@
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { project } from "../lab/folders.ts";
-import { longUnitFiles, postponedFiles, slowUnitFiles } from "./lists.ts";
+import { longUnitFiles, slowUnitFiles } from "./lists.ts";
 import { promisesIn } from "./promises.ts";
 
 export type Tier = "unit" | "slow" | "smoke" | "e2e" | "lab";
@@ -25,7 +25,7 @@ export const isReal = (tier: Tier): boolean => tier === "e2e" || tier === "lab";
 
 const isQuick = (file: string): boolean => ["unit", "smoke"].includes(tierOf(file)) && !longUnitFiles.includes(file);
 
-const isInGate = (file: string): boolean => promisesIn(file).length > 0 && !postponedFiles.includes(file);
+const isInGate = (file: string): boolean => promisesIn(file).length > 0;
 
 export function everyFile(): string[] {
   return readdirSync(join(project, "test"), { recursive: true, encoding: "utf8" })

@@ -1,13 +1,12 @@
 import { expect, test } from "vitest";
 import { everyFile, filesOf, isReal, tierOf } from "./files.ts";
-import { postponedFiles } from "./lists.ts";
 import { promisesIn, readPromises } from "./promises.ts";
 
 const promises = readPromises();
-const proving = [...filesOf("quick"), ...filesOf("gate"), ...postponedFiles];
+const proving = [...filesOf("quick"), ...filesOf("gate")];
 const tagsOf = (files: readonly string[]) => new Set(files.flatMap(promisesIn));
 
-test("every promise has a test that CI runs or that is listed as postponed, on real etcd unless it needs none", () => {
+test("every promise has a test that CI runs, on real etcd unless it needs none", () => {
   const onEtcd = tagsOf(proving.filter((file) => isReal(tierOf(file))));
   const anywhere = tagsOf(proving);
   expect(promises.length).toBeGreaterThan(50);
