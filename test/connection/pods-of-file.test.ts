@@ -1,4 +1,7 @@
-/** Advice for pods that a connection file names. */
+/**
+ * Advice for pods that a connection file names.
+ * @module-tag mocks
+ */
 import { expect, test, vi } from "vitest";
 import type { Connection } from "../../src/cluster-file/connection.ts";
 import { adviseOnRehearsals } from "../../src/engine/diagnosis/advice/rehearsals.ts";

@@ -1,4 +1,7 @@
-/** doctor does not wait for a member's status first, and then for its certificates. */
+/**
+ * doctor does not wait for a member's status first, and then for its certificates.
+ * @module-tag mocks
+ */
 import { afterEach, expect, test, vi } from "vitest";
 import { EtcdError } from "../../src/adapters/etcd/cluster.ts";
 import type { Connection } from "../../src/cluster-file/connection.ts";

@@ -1,4 +1,7 @@
-/** Failures that are real, and what the monitor does about them. */
+/**
+ * Failures that are real, and what the monitor does about them.
+ * @module-tag mocks
+ */
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterEach, describe, expect, onTestFinished, test, vi } from "vitest";

@@ -1,4 +1,7 @@
-/** What a failed member's host shows, and why healing then leaves it alone. */
+/**
+ * What a failed member's host shows, and why healing then leaves it alone.
+ * @module-tag mocks
+ */
 import { afterEach, describe, expect, test } from "vitest";
 import { readMarker } from "../../src/engine/observe/member-marker.ts";
 import { attempt } from "../fake/attempt.ts";

@@ -1,4 +1,7 @@
-/** A cluster with `heal: on` that nothing would heal, or that a person has left with a learner. */
+/**
+ * A cluster with `heal: on` that nothing would heal, or that a person has left with a learner.
+ * @module-tag mocks
+ */
 import { afterEach, expect, test } from "vitest";
 import { advise } from "../../src/jobs/advise/advise.ts";
 import { doctor } from "../../src/jobs/doctor/doctor.ts";

@@ -1,4 +1,7 @@
-/** `quorate serve` is killed after each change that its repair makes, and started again. */
+/**
+ * `quorate serve` is killed after each change that its repair makes, and started again.
+ * @module-tag mocks
+ */
 import { afterEach, expect, test } from "vitest";
 import { spreadPoints } from "../support/matrix.ts";
 import { graceMs, Site } from "./site.ts";

@@ -1,4 +1,7 @@
-/** The replacement of a dead host, where the spare or the old host does not behave as planned. */
+/**
+ * The replacement of a dead host, where the spare or the old host does not behave as planned.
+ * @module-tag mocks
+ */
 import { afterEach, expect, test } from "vitest";
 import { metricsText } from "../../src/serve/monitor/metrics/text.ts";
 import { graceMs, Site } from "./site.ts";

@@ -1,4 +1,7 @@
-/** Healing and alerts after `quorate stop MEMBER`. */
+/**
+ * Healing and alerts after `quorate stop MEMBER`.
+ * @module-tag mocks
+ */
 import { afterEach, expect, test } from "vitest";
 import { attempt, type AttemptOptions } from "../fake/attempt.ts";
 import { die } from "../scenarios/killed-at-action.ts";

@@ -56,10 +56,11 @@ test.each([
   for (const tool of replaced) symlinkSync(program, join(links, tool));
 
   const vitest = ["npx", "vitest", "run", "--project=unit", "--maxWorkers=1", "--testTimeout=120000", ...files];
+  const { PATH, HOME, NODE_COMPILE_CACHE } = process.env;
   const flags = process.getuid?.() === 0 ? asRoot : asUser;
   const { status, stdout, stderr } = spawnSync("unshare", [...flags, "sh", "-c", inNamespace, links, ...vitest], {
     cwd: join(import.meta.dirname, "../.."),
-    env: { PATH: process.env["PATH"], HOME: process.env["HOME"], TMPDIR: tmpdir(), NO_COLOR: "1" },
+    env: { PATH, HOME, NODE_COMPILE_CACHE, TMPDIR: tmpdir(), NO_COLOR: "1" },
     encoding: "utf8",
     maxBuffer: 64 << 20,
   });

@@ -1,4 +1,7 @@
-/** The real loops on fake timers: when the monitor examines a cluster for Fix. */
+/**
+ * The real loops on fake timers: when the monitor examines a cluster for Fix.
+ * @module-tag mocks
+ */
 import { afterEach, expect, test, vi } from "vitest";
 import * as doctor from "../../src/jobs/doctor/doctor.ts";
 import { freshExaminationMs } from "../../src/jobs/heal/policy.ts";

@@ -1,4 +1,7 @@
-/** The monitor's state on a disk that takes longer to write than the loops pause. */
+/**
+ * The monitor's state on a disk that takes longer to write than the loops pause.
+ * @module-tag mocks
+ */
 import { mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

@@ -1,4 +1,7 @@
-/** A run that issues nothing must not spend time on loading the X.509 library. */
+/**
+ * A run that issues nothing must not spend time on loading the X.509 library.
+ * @module-tag mocks
+ */
 import { readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { expect, onTestFinished, test, vi } from "vitest";

@@ -1,4 +1,7 @@
-/** Counts the throw-away starts of a restore, and sees what runs beside them. */
+/**
+ * Counts the throw-away starts of a restore, and sees what runs beside them.
+ * @module-tag mocks
+ */
 import { join } from "node:path";
 import { afterAll, beforeAll, beforeEach, expect, test, vi } from "vitest";
 import { QuorateError } from "../../src/base/errors/errors.ts";

@@ -1,4 +1,7 @@
-/** Without a quorum, the real start is the trial of sound data. When it fails, the old data returns, but not after a write. */
+/**
+ * Without a quorum, the real start is the trial of sound data. When it fails, the old data returns, but not after a write.
+ * @module-tag mocks
+ */
 import { readdirSync, readFileSync, statSync, truncateSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { afterAll, afterEach, beforeAll, expect, test, vi } from "vitest";

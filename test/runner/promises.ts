@@ -2,6 +2,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { project } from "../lab/folders.ts";
+import { tagsIn } from "./tags.ts";
 
 export interface ListedPromise {
   /** Such as "promise/backup". */
@@ -25,6 +26,6 @@ export function readPromises(): ListedPromise[] {
   );
 }
 
-/** The tags in a test file's own text, which the runner needs before vitest has loaded the file. */
-export const promisesIn = (file: string): string[] =>
-  readFileSync(join(project, file), "utf8").match(/(?<=tags: \["|@module-tag )promise\/[\w-]+/g) ?? [];
+export const isPromise = (tag: string): boolean => tag.startsWith("promise/");
+
+export const promisesIn = (file: string): string[] => tagsIn(file).filter(isPromise);

@@ -2,6 +2,7 @@
 import { relative } from "node:path";
 import type { SerializedError } from "vitest";
 import type { Reporter, TestModule, Vitest } from "vitest/node";
+import { isPromise } from "./promises.ts";
 import { report } from "./report.ts";
 
 /** The first lines of each message, joined. For a failed property, they contain its counterexample. */
@@ -29,7 +30,7 @@ export default class RunnerReporter implements Reporter {
     const file = relative(process.cwd(), module.moduleId);
     for (const test of module.children.allTests()) {
       const { state, errors } = test.result();
-      if (this.#onlyTagged && test.tags.length === 0) report({ kind: "left out", file });
+      if (this.#onlyTagged && !test.tags.some(isPromise)) report({ kind: "left out", file });
       else report({ kind: "test", file, test: test.fullName, state, why: reasonOf(errors) });
     }
     // Errors in hooks, and in files that cannot be loaded, are not in the result of a test.

@@ -14,6 +14,7 @@ import { showProgress } from "./progress.ts";
 import { everyPromise } from "./promises.ts";
 import { readReport, type Line } from "./report.ts";
 import { countFile, failuresOfJob, sumOf, type Count } from "./results.ts";
+import { hasTag } from "./tags.ts";
 
 export type Result = Pick<Entry, "name" | "result" | "wallSeconds" | "cpuSeconds">;
 
@@ -48,7 +49,9 @@ function argvOf(job: Job, { onlyPromises }: Setting): string[] {
   const reporters = ["--reporter=default", `--reporter=${join(project, "test", "runner", "reporter.ts")}`];
   const files = job.files.map((file) => join(project, file));
   const filter = onlyPromises === true && isReal(job.tier) ? [`--tagsFilter=${everyPromise}`] : [];
-  return [process.execPath, vitest, "run", "--project", projects[job.tier], ...filter, ...reporters, ...files];
+  const names = new Set(job.files.map((file) => (hasTag(file, "mocks") ? "mocks" : projects[job.tier])));
+  const chosen = [...names].map((name) => `--project=${name}`);
+  return [process.execPath, vitest, "run", ...chosen, ...filter, ...reporters, ...files];
 }
 
 export async function runJob(job: Job, setting: Setting): Promise<Outcome> {

@@ -1,4 +1,7 @@
-/** What the steps of a recovery send, and what their checks refuse. */
+/**
+ * What the steps of a recovery send, and what their checks refuse.
+ * @module-tag mocks
+ */
 import { afterEach, expect, it, vi } from "vitest";
 import { memberNamed } from "../../src/cluster-file/spec.ts";
 import { QuorateError } from "../../src/base/errors/errors.ts";
