@@ -24,6 +24,8 @@ const folder = (mode: string, owner: string, group: string): FakeNode => ({
   target: "",
 });
 
+const decoder = new TextDecoder();
+
 /** Errors have the texts of the C library, as the host's commands would print them. */
 export class FakeFiles {
   #nodes: Map<string, FakeNode>;
@@ -43,7 +45,8 @@ export class FakeFiles {
   #resolved(path: string, depth = 0): string {
     if (depth > 8) throw new Error(`${path}: Too many levels of symbolic links`);
     for (const [link, target] of this.#links()) {
-      if (path.startsWith(`${link}/`)) return this.#resolved(target + path.slice(link.length), depth + 1);
+      if (path[link.length] === "/" && path.startsWith(link))
+        return this.#resolved(target + path.slice(link.length), depth + 1);
     }
     return path;
   }
@@ -77,7 +80,7 @@ export class FakeFiles {
 
   text(path: string): string | undefined {
     const bytes = this.read(path);
-    return bytes === undefined ? undefined : new TextDecoder().decode(bytes);
+    return bytes === undefined ? undefined : decoder.decode(bytes);
   }
 
   isFolder(path: string): boolean {

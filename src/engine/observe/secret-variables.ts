@@ -39,11 +39,14 @@ export const revealed = (value: string | Secret): string => (value instanceof Se
 
 /** The files that a unit or run script reads: the variable and the digest of each, and the name of the file. */
 export const variableFilesIn = (text: string): { name: string; digest: string; file: string }[] =>
-  Array.from(text.matchAll(/(?<=\/environment\/)(\w+)\.([0-9a-f]{16})\.env\b/g), ([file, name = "", digest = ""]) => ({
-    name,
-    digest,
-    file,
-  }));
+  Array.from(
+    text.matchAll(/\/environment\/((\w+)\.([0-9a-f]{16})\.env)\b/g),
+    ([, file = "", name = "", digest = ""]) => ({
+      name,
+      digest,
+      file,
+    }),
+  );
 
 /** Whether a desired file that the member's unit reads is missing, was edited, or can be read by others. */
 export function lacksVariableFile(spec: Spec, member: MemberSpec, host: Reachable): boolean {

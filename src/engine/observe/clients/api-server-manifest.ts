@@ -1,4 +1,5 @@
 /** Reads the manifest of kubeadm's API server, and changes its etcd flags and no other byte. Pure. */
+import { LRUCache } from "lru-cache";
 import { isMap, isScalar, isSeq, type Scalar, type YAMLMap } from "yaml";
 import { parseYaml } from "../../../base/files/yaml.ts";
 import { tidy } from "../../../cluster-file/spec.ts";
@@ -17,9 +18,14 @@ interface Word {
   readonly isInFlow: boolean;
 }
 
+interface Pod {
+  readonly container: YAMLMap | undefined;
+  readonly volumes: readonly YAMLMap[];
+}
+
 const mapsIn = (list: unknown): YAMLMap[] => (isSeq(list) ? list.items.filter((item) => isMap(item)) : []);
 
-function podIn(text: string): { readonly container: YAMLMap | undefined; readonly volumes: readonly YAMLMap[] } {
+function parsePod(text: string): Pod {
   const document = parseYaml(text, { uniqueKeys: false, schema: "failsafe" });
   const isValid = document.errors.every(({ code }) => code === "MULTIPLE_DOCS");
   const containers = isValid ? mapsIn(document.getIn(["spec", "containers"])) : [];
@@ -28,6 +34,10 @@ function podIn(text: string): { readonly container: YAMLMap | undefined; readonl
     volumes: mapsIn(document.getIn(["spec", "volumes"])),
   };
 }
+
+/** Each observation reads a manifest once for every flag, and parsing takes longer than all else. */
+const pods = new LRUCache<string, Pod>({ max: 64, memoMethod: parsePod });
+const podIn = (text: string): Pod => pods.memo(text);
 
 const wordsOf = (container: YAMLMap | undefined): Word[] =>
   [container?.get("command"), container?.get("args")]
