@@ -14,11 +14,7 @@ concurrency:
 jobs:
   all:
     runs-on: ubuntu-24.04
-    timeout-minutes: 240
-    strategy:
-      fail-fast: false
-      matrix:
-        part: [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16]
+    timeout-minutes: 360
     # The labs need root on Debian, with the right to make namespaces, mounts and control groups.
     container:
       image: node:26-bookworm
@@ -45,4 +41,4 @@ jobs:
           init-shell: none
       # They belong to the runner's user, and git and ssh refuse the directories of another user.
       - run: chown -R root:root . "$HOME"
-      - run: npm run test:all -- --part ${{ matrix.part }}/${{ strategy.job-total }}
+      - run: npm run test:all

@@ -1,4 +1,7 @@
-/** How the planner treats adopted members: it changes nothing until the cluster file changes. */
+/**
+ * How the planner treats adopted members: it changes nothing until the cluster file changes.
+ * @module-tag slow
+ */
 import { beforeAll, describe, expect, test } from "vitest";
 import { acceptance } from "../../src/jobs/adopt/adopt-members.ts";
 import type { EtcdStart, HostObservation, ServiceFact } from "../../src/adapters/host/host.ts";

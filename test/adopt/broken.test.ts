@@ -1,4 +1,7 @@
-/** What `adopt` reads of clusters that are broken, and of those whose keys it does not get. */
+/**
+ * What `adopt` reads of clusters that are broken, and of those whose keys it does not get.
+ * @module-tag slow
+ */
 import { readFileSync } from "node:fs";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import type { Adoption } from "../../src/jobs/adopt/report-types.ts";

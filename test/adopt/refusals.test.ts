@@ -1,4 +1,7 @@
-/** Clusters that `adopt` refuses, or accepts only with more options. Each case has its own error. */
+/**
+ * Clusters that `adopt` refuses, or accepts only with more options. Each case has its own error.
+ * @module-tag slow
+ */
 import { readFileSync } from "node:fs";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { QuorateError, QuorateErrors } from "../../src/base/errors/errors.ts";

@@ -1,6 +1,7 @@
 /**
  * The requests that quorate sends to hosts, members and records between two events of a run, with their number and
  * time. Each run has a page in __golden__, which also shows changes in timing.
+ * @module-tag slow
  */
 import { expect, it } from "vitest";
 import type { RunEvent } from "../../src/engine/apply/events.ts";

@@ -1,4 +1,7 @@
-/** Applying a plan: waiting, the lock, the journal, and the observation before the first step. */
+/**
+ * Applying a plan: waiting, the lock, the journal, and the observation before the first step.
+ * @module-tag slow
+ */
 import { describe, expect, it, vi } from "vitest";
 import { applyPlan, type ApplyPlanOptions } from "../../src/jobs/run/apply-plan.ts";
 import type { RunEvent } from "../../src/engine/apply/events.ts";

@@ -1,4 +1,7 @@
-/** The final observation of a run waits for transient deviations, and reports unknown facts as deviations. */
+/**
+ * The final observation of a run waits for transient deviations, and reports unknown facts as deviations.
+ * @module-tag slow
+ */
 import { describe, expect, it, vi } from "vitest";
 import { observeFinally } from "../../src/engine/apply/final-observation.ts";
 import { Watcher } from "../../src/engine/apply/watcher.ts";

@@ -1,4 +1,7 @@
-/** The result of a run: its outcome, its records, and the cases in which it does not start. */
+/**
+ * The result of a run: its outcome, its records, and the cases in which it does not start.
+ * @module-tag slow
+ */
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { apply, type ApplyOptions, type Report } from "../../src/engine/apply/apply.ts";
 import type { RunEvent } from "../../src/engine/apply/events.ts";

@@ -1,4 +1,7 @@
-/** Which facts a watcher observes again, and which earlier ones it keeps. */
+/**
+ * Which facts a watcher observes again, and which earlier ones it keeps.
+ * @module-tag slow
+ */
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { changedSources } from "../../src/engine/apply/changed-sources.ts";
 import { Watcher } from "../../src/engine/apply/watcher.ts";

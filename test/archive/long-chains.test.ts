@@ -1,4 +1,7 @@
-/** Retention and the catalogue beside long chains, in S3. */
+/**
+ * Retention and the catalogue beside long chains, in S3.
+ * @module-tag slow
+ */
 import { expect, onTestFinished, test, vi } from "vitest";
 import { chainFolder, stemOf } from "../../src/data/archive/segment-name.ts";
 import { readCatalogue } from "../../src/data/backup/catalogue.ts";

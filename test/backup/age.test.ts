@@ -1,4 +1,7 @@
-/** The real age, gzip and OpenSSL read what quorate stores. */
+/**
+ * The real age, gzip and OpenSSL read what quorate stores.
+ * @module-tag slow
+ */
 import { execFileSync } from "node:child_process";
 import { randomBytes } from "node:crypto";
 import { readFileSync, writeFileSync } from "node:fs";

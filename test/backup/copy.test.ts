@@ -1,4 +1,7 @@
-/** Copies between locations. `diff` judges them. */
+/**
+ * Copies between locations. `diff` judges them.
+ * @module-tag slow
+ */
 import { spawnSync } from "node:child_process";
 import { existsSync, readdirSync, statSync, truncateSync } from "node:fs";
 import { expect, onTestFinished, test, vi } from "vitest";

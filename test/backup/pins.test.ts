@@ -1,4 +1,7 @@
-/** Pins and their labels. */
+/**
+ * Pins and their labels.
+ * @module-tag slow
+ */
 import { readdirSync, writeFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { readCatalogue } from "../../src/data/backup/catalogue.ts";

@@ -1,4 +1,7 @@
-/** `backup.at` and `backup.zone`. */
+/**
+ * `backup.at` and `backup.zone`.
+ * @module-tag slow
+ */
 import { describe, expect, test } from "vitest";
 import { scheduleOf } from "../../src/data/backup/schedule.ts";
 import { stateOf } from "../../src/data/backup/state.ts";

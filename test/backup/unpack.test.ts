@@ -1,4 +1,7 @@
-/** Whatever holds a database becomes a snapshot. */
+/**
+ * Whatever holds a database becomes a snapshot.
+ * @module-tag slow
+ */
 import { execFileSync } from "node:child_process";
 import { createHash, randomUUID } from "node:crypto";
 import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";

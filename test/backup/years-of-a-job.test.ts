@@ -1,4 +1,7 @@
-/** Years of a job that remembers nothing. The location and the key must be all that a restore needs. */
+/**
+ * Years of a job that remembers nothing. The location and the key must be all that a restore needs.
+ * @module-tag slow
+ */
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { JobModel } from "./years/job-model.ts";

@@ -1,4 +1,7 @@
-/** Years of backups on one location. The model judges each removal and each choice by the truth that it has made. */
+/**
+ * Years of backups on one location. The model judges each removal and each choice by the truth that it has made.
+ * @module-tag slow
+ */
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { readCatalogue } from "../../src/data/backup/catalogue.ts";

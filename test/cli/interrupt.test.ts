@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import { describe, expect, it } from "vitest";
 import { onInterrupt } from "../../src/cli/interrupt.ts";
 import { openLocalShell } from "../../src/adapters/host/local-host.ts";

@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import { beforeEach, describe, expect, it } from "vitest";
 import { printTrustProblems } from "../../src/cli/certs/trust-problems.ts";
 import { followChange } from "../../src/cli/follow-change.ts";

@@ -1,4 +1,7 @@
-/** Input as people write it means the same as its usual spelling, for the reader and for an editor. */
+/**
+ * Input as people write it means the same as its usual spelling, for the reader and for an editor.
+ * @module-tag slow
+ */
 import { mkdtempSync, rmSync, truncateSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

@@ -1,4 +1,7 @@
-/** quorate's own pods under SELinux, a service mesh and an image policy. kubectl is an imitation. */
+/**
+ * quorate's own pods under SELinux, a service mesh and an image policy. kubectl is an imitation.
+ * @module-tag slow
+ */
 import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { guardedHelper } from "../../src/adapters/host/places/container/guarded-volume.ts";
 import { versionsInImage } from "../../src/adapters/host/places/container/pod/image-trial.ts";

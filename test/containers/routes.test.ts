@@ -1,4 +1,7 @@
-/** The ways to a container's ports and files, with a script for the engine. Nothing is dialled. */
+/**
+ * The ways to a container's ports and files, with a script for the engine. Nothing is dialled.
+ * @module-tag slow
+ */
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

@@ -1,4 +1,7 @@
-/** A short sample ends doctor's sampling only where the full one would have found nothing more. */
+/**
+ * A short sample ends doctor's sampling only where the full one would have found nothing more.
+ * @module-tag slow
+ */
 import { expect, test } from "vitest";
 import { isCalm } from "../../src/engine/diagnosis/calm.ts";
 import { diagnose } from "../../src/engine/diagnosis/diagnose.ts";

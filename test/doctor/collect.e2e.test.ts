@@ -1,4 +1,7 @@
-/** What doctor collects from real members, compared with what etcdctl says. The tests share one cluster, in order. */
+/**
+ * What doctor collects from real members, compared with what etcdctl says. The tests share one cluster, in order.
+ * @module-tag alone
+ */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, it } from "vitest";

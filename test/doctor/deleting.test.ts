@@ -1,4 +1,7 @@
-/** Advice that deletes data saves it first, and states the loss. */
+/**
+ * Advice that deletes data saves it first, and states the loss.
+ * @module-tag slow
+ */
 import { expect, test } from "vitest";
 import { diagnose } from "../../src/engine/diagnosis/diagnose.ts";
 import { everyLook } from "./recorded-evidence.ts";

@@ -1,4 +1,7 @@
-/** Harmless lines change no finding. Time that passes may, so they get the times of the lines around them. */
+/**
+ * Harmless lines change no finding. Time that passes may, so they get the times of the lines around them.
+ * @module-tag slow
+ */
 import { readdirSync, readFileSync } from "node:fs";
 import * as fc from "fast-check";
 import { expect, test } from "vitest";

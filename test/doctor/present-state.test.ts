@@ -1,4 +1,7 @@
-/** A cause is certain only while the present state still shows it. */
+/**
+ * A cause is certain only while the present state still shows it.
+ * @module-tag slow
+ */
 import { describe, expect, test } from "vitest";
 import { diagnose } from "../../src/engine/diagnosis/diagnose.ts";
 import type { ClusterEvidence, MemberEvidence } from "../../src/engine/diagnosis/evidence/cluster-evidence.ts";

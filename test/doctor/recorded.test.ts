@@ -1,4 +1,7 @@
-/** Judges the recorded evidence of every trial again. `npm run test:doctor -- --record` renews it. */
+/**
+ * Judges the recorded evidence of every trial again. `npm run test:doctor -- --record` renews it.
+ * @module-tag slow
+ */
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

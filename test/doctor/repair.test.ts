@@ -1,4 +1,7 @@
-/** What `doctor --fix` would do about the recorded evidence of real faults. */
+/**
+ * What `doctor --fix` would do about the recorded evidence of real faults.
+ * @module-tag slow
+ */
 import { describe, expect, test } from "vitest";
 import { diagnose } from "../../src/engine/diagnosis/diagnose.ts";
 import type { ClusterEvidence } from "../../src/engine/diagnosis/evidence/cluster-evidence.ts";

@@ -1,4 +1,7 @@
-/** What the fault of a drill sets off beside etcd, on the fake world. */
+/**
+ * What the fault of a drill sets off beside etcd, on the fake world.
+ * @module-tag slow
+ */
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

@@ -1,4 +1,7 @@
-/** What quorate says about edits that it does not carry out. */
+/**
+ * What quorate says about edits that it does not carry out.
+ * @module-tag slow
+ */
 import { expect, test } from "vitest";
 import type { Plan } from "../../src/engine/plan/plan.ts";
 import { nothingToDo } from "../../src/render/plan-text.ts";

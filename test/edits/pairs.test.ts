@@ -1,4 +1,7 @@
-/** Pairs of cluster files on the fake world: no edit is ignored, whatever else the two files have. */
+/**
+ * Pairs of cluster files on the fake world: no edit is ignored, whatever else the two files have.
+ * @module-tag slow
+ */
 import { describe, expect, test } from "vitest";
 import { seed } from "../support/matrix.ts";
 import { drawnCase, localEdits, singlesOf } from "./cases.ts";

@@ -1,4 +1,7 @@
-/** Reading or issuing quorate's own certificate can take seconds. That says nothing about a member. */
+/**
+ * Reading or issuing quorate's own certificate can take seconds. That says nothing about a member.
+ * @module-tag slow
+ */
 import { mkdtempSync, rmSync } from "node:fs";
 import { createSecureServer, type Http2SecureServer } from "node:http2";
 import type { AddressInfo } from "node:net";

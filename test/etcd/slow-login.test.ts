@@ -1,4 +1,7 @@
-/** A login that takes most of a call's deadline, as a password hash does on a busy member. */
+/**
+ * A login that takes most of a call's deadline, as a password hash does on a busy member.
+ * @module-tag slow
+ */
 import { once } from "node:events";
 import { createServer } from "node:http2";
 import type { AddressInfo } from "node:net";

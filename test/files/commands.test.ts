@@ -1,4 +1,7 @@
-/** The verbs that read a file, in a folder without a cluster file. */
+/**
+ * The verbs that read a file, in a folder without a cluster file.
+ * @module-tag slow
+ */
 import { execFileSync } from "node:child_process";
 import { appendFileSync, mkdirSync, readdirSync, truncateSync, writeFileSync } from "node:fs";
 import { join } from "node:path";

@@ -1,4 +1,7 @@
-/** Damaged databases and logs give a result or the reader's own error, with work that is bounded by their size. */
+/**
+ * Damaged databases and logs give a result or the reader's own error, with work that is bounded by their size.
+ * @module-tag slow
+ */
 import { mkdtempSync, rmSync, truncateSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

@@ -1,4 +1,7 @@
-/** The keys and the usage of a file, against plain lists and maps. */
+/**
+ * The keys and the usage of a file, against plain lists and maps.
+ * @module-tag slow
+ */
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import * as fc from "fast-check";

@@ -1,6 +1,7 @@
 /**
  * Failures that are real, and what the monitor does about them.
  * @module-tag mocks
+ * @module-tag slow
  */
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";

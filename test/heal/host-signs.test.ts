@@ -1,6 +1,7 @@
 /**
  * What a failed member's host shows, and why healing then leaves it alone.
  * @module-tag mocks
+ * @module-tag slow
  */
 import { afterEach, describe, expect, test } from "vitest";
 import { readMarker } from "../../src/engine/observe/member-marker.ts";

@@ -1,6 +1,7 @@
 /**
  * A cluster with `heal: on` that nothing would heal, or that a person has left with a learner.
  * @module-tag mocks
+ * @module-tag slow
  */
 import { afterEach, expect, test } from "vitest";
 import { advise } from "../../src/jobs/advise/advise.ts";

@@ -1,6 +1,7 @@
 /**
  * `quorate serve` is killed after each change that its repair makes, and started again.
  * @module-tag mocks
+ * @module-tag slow
  */
 import { afterEach, expect, test } from "vitest";
 import { spreadPoints } from "../support/matrix.ts";

@@ -1,6 +1,7 @@
 /**
  * The replacement of a dead host, where the spare or the old host does not behave as planned.
  * @module-tag mocks
+ * @module-tag slow
  */
 import { afterEach, expect, test } from "vitest";
 import { metricsText } from "../../src/serve/monitor/metrics/text.ts";

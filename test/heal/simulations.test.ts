@@ -2,6 +2,7 @@
  * Healing never acts on a failure that is none: the whole monitor on a fake world. `QUORATE_HEAL_SEEDS=1-1000` names the
  * seeds; seed N has the episode number N modulo 9. timelines.test.ts has more seeds, for the history and the policy alone.
  * @module-tag mocks
+ * @module-tag slow
  */
 import { rmSync } from "node:fs";
 import { join } from "node:path";

@@ -1,6 +1,7 @@
 /**
  * Healing and alerts after `quorate stop MEMBER`.
  * @module-tag mocks
+ * @module-tag slow
  */
 import { afterEach, expect, test } from "vitest";
 import { attempt, type AttemptOptions } from "../fake/attempt.ts";

@@ -1,6 +1,7 @@
 /**
  * 1,000 seeded timelines without a lasting failure, through the history and the policy with its default times. All else
  * invites an action: there is a spare and a backup, no pause holds, and a member without data counts as examined.
+ * @module-tag slow
  */
 import { expect, test } from "vitest";
 import { QuorateError } from "../../src/base/errors/errors.ts";

@@ -1,4 +1,7 @@
-/** Data behind a link or on a separate disk is moved aside and removed without loss, also after a killed attempt. */
+/**
+ * Data behind a link or on a separate disk is moved aside and removed without loss, also after a killed attempt.
+ * @module-tag slow
+ */
 import { execFileSync, spawnSync } from "node:child_process";
 import { chmodSync } from "node:fs";
 import {

@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir, userInfo } from "node:os";
 import { join } from "node:path";

@@ -1,4 +1,7 @@
-/** Observations of this machine. */
+/**
+ * Observations of this machine.
+ * @module-tag slow
+ */
 import { spawn, spawnSync, type ChildProcess } from "node:child_process";
 import { once } from "node:events";
 import { chmod, mkdir, readFile, symlink, utimes, writeFile } from "node:fs/promises";

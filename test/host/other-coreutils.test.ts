@@ -1,6 +1,7 @@
 /**
  * Runs the tests of the hosts' scripts again with the tools of uutils and of BusyBox. The scripts set their own PATH, so
  * links to those tools are mounted over its first directory, in a mount namespace.
+ * @module-tag slow
  */
 import { execFileSync, spawnSync } from "node:child_process";
 import { mkdtempSync, rmSync, symlinkSync } from "node:fs";

@@ -1,4 +1,7 @@
-/** The scripts of a plain process for drills and trials, on this machine. */
+/**
+ * The scripts of a plain process for drills and trials, on this machine.
+ * @module-tag slow
+ */
 import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { mkdir, symlink, writeFile } from "node:fs/promises";
 import { join } from "node:path";

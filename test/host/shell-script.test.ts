@@ -1,4 +1,7 @@
-/** What is sent to a host means the same as the `.sh` file that a reviewer reads. */
+/**
+ * What is sent to a host means the same as the `.sh` file that a reviewer reads.
+ * @module-tag slow
+ */
 import { spawnSync } from "node:child_process";
 import { describe, expect, it } from "vitest";
 import { scriptStatus } from "../../src/adapters/host/commands/command.ts";

@@ -1,4 +1,7 @@
-/** The question to an API server, by each of the two programs, against a server of the test. */
+/**
+ * The question to an API server, by each of the two programs, against a server of the test.
+ * @module-tag slow
+ */
 import { execFile } from "node:child_process";
 import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import type { RequestListener } from "node:http";

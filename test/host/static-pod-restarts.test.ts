@@ -1,4 +1,7 @@
-/** The count of a static pod's restarts, on logs in a folder that no kubelet writes. */
+/**
+ * The count of a static pod's restarts, on logs in a folder that no kubelet writes.
+ * @module-tag slow
+ */
 import { spawnSync } from "node:child_process";
 import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";

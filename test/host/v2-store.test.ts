@@ -1,4 +1,7 @@
-/** The check for v2 keys on this machine, with fake etcdutl programs; test/changes runs the real one. */
+/**
+ * The check for v2 keys on this machine, with fake etcdutl programs; test/changes runs the real one.
+ * @module-tag slow
+ */
 import { chmod, mkdir, readdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";

@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import { expect, it } from "vitest";
 import { planOf, survey } from "../../src/jobs/run/survey/survey.ts";
 import { attempt } from "../fake/attempt.ts";

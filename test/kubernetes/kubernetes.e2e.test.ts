@@ -1,4 +1,7 @@
-/** Objects and restores of namespaces, judged by a real API server, its controllers and kubectl. */
+/**
+ * Objects and restores of namespaces, judged by a real API server, its controllers and kubectl.
+ * @module-tag control-plane
+ */
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";

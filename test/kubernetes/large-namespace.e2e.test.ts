@@ -1,4 +1,7 @@
-/** What the real API server, its controllers and a resumed watch make of a restored namespace of 1,000 objects. */
+/**
+ * What the real API server, its controllers and a resumed watch make of a restored namespace of 1,000 objects.
+ * @module-tag control-plane
+ */
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { quorate, type Said } from "../cli/memory-terminal.ts";

@@ -1,4 +1,7 @@
-/** Plans of restores for states that are slow to reach with a real control plane. */
+/**
+ * Plans of restores for states that are slow to reach with a real control plane.
+ * @module-tag slow
+ */
 import { expect, test } from "vitest";
 import { KeyValue } from "../../src/adapters/etcd/proto/kv.ts";
 import type { KeySet } from "../../src/data/keys/key-set.ts";

@@ -1,4 +1,7 @@
-/** The verbs that show objects, on files with values of a real API server. */
+/**
+ * The verbs that show objects, on files with values of a real API server.
+ * @module-tag slow
+ */
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import * as fc from "fast-check";

@@ -1,4 +1,7 @@
-/** The helper pods of one command, on a real node. */
+/**
+ * The helper pods of one command, on a real node.
+ * @module-tag control-plane
+ */
 import { join } from "node:path";
 import { afterAll, expect } from "vitest";
 import { needClients } from "../recovery/real-clients.ts";

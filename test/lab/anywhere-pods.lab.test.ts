@@ -1,4 +1,7 @@
-/** Members in the pods of a StatefulSet, on a real node. */
+/**
+ * Members in the pods of a StatefulSet, on a real node.
+ * @module-tag control-plane
+ */
 import { afterAll } from "vitest";
 import { needClients } from "../recovery/real-clients.ts";
 import { repairsIn } from "./anywhere.ts";

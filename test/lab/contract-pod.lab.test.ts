@@ -1,4 +1,7 @@
-/** The contract of places, on the pod of a StatefulSet, with a preStop hook. */
+/**
+ * The contract of places, on the pod of a StatefulSet, with a preStop hook.
+ * @module-tag control-plane
+ */
 import { afterAll } from "vitest";
 import { placeContract } from "../places/contract.ts";
 import { launchIn, succeeds } from "../places/on-host.ts";

@@ -1,4 +1,7 @@
-/** The contract of places, on the static pod of a single node of kubeadm. */
+/**
+ * The contract of places, on the static pod of a single node of kubeadm.
+ * @module-tag control-plane
+ */
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
 import { eventually, placeContract } from "../places/contract.ts";

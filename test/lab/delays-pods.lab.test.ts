@@ -1,4 +1,7 @@
-/** What kubelet adds to a repair of a pod: its readiness probe, and its back-off after crashes. In this order. */
+/**
+ * What kubelet adds to a repair of a pod: its readiness probe, and its back-off after crashes. In this order.
+ * @module-tag alone
+ */
 import { afterAll, expect, test } from "vitest";
 import { needClients } from "../recovery/real-clients.ts";
 import { said } from "../harness/place.ts";

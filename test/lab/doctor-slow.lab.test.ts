@@ -1,4 +1,7 @@
-/** Slow disks and too little CPU. The members run on this machine; tracing and throttling them needs root. */
+/**
+ * Slow disks and too little CPU. The members run on this machine; tracing and throttling them needs root.
+ * @module-tag alone
+ */
 import { setTimeout as sleep } from "node:timers/promises";
 import { runTrials } from "../doctor/trials/run-trials.ts";
 import { delayCalls, throttle } from "../doctor/trials/slow/faults.ts";

@@ -1,4 +1,7 @@
-/** Drills on three nodes of kubeadm. kubectl judges. */
+/**
+ * Drills on three nodes of kubeadm. kubectl judges.
+ * @module-tag control-plane
+ */
 import { expect } from "vitest";
 import { testOn } from "../harness/fixture.ts";
 import { needClients } from "../recovery/real-clients.ts";

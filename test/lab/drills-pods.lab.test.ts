@@ -1,4 +1,7 @@
-/** Drills on StatefulSets, with a real kubelet. */
+/**
+ * Drills on StatefulSets, with a real kubelet.
+ * @module-tag control-plane
+ */
 import { afterAll, expect } from "vitest";
 import { needClients } from "../recovery/real-clients.ts";
 import { testOn } from "../harness/fixture.ts";

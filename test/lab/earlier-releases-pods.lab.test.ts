@@ -1,4 +1,7 @@
-/** What the earlier releases' repairs have stored on a pod's volume, and in its annotation. */
+/**
+ * What the earlier releases' repairs have stored on a pod's volume, and in its annotation.
+ * @module-tag control-plane
+ */
 import { beforeAll } from "vitest";
 import { ofEarlierReleases } from "../releases/each-release.ts";
 import { buildReleases } from "../releases/releases.ts";

@@ -1,4 +1,7 @@
-/** A StatefulSet, from an imitated Mac. */
+/**
+ * A StatefulSet, from an imitated Mac.
+ * @module-tag control-plane
+ */
 import { afterAll } from "vitest";
 import { needClients } from "../recovery/real-clients.ts";
 import { testOn } from "../harness/fixture.ts";

@@ -1,4 +1,7 @@
-/** `quorate serve` heals a StatefulSet that a connection file names, while the drill's clients write and read. */
+/**
+ * `quorate serve` heals a StatefulSet that a connection file names, while the drill's clients write and read.
+ * @module-tag control-plane
+ */
 import { spawn } from "node:child_process";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";

@@ -1,4 +1,7 @@
-/** The journey of `journey-kubeadm` with the later minor versions of etcd. */
+/**
+ * The journey of `journey-kubeadm` with the later minor versions of etcd.
+ * @module-tag control-plane
+ */
 import { describe } from "vitest";
 import { StaticPods } from "../harness/drivers/static-pods.ts";
 import { testOn } from "../harness/fixture.ts";

@@ -1,4 +1,7 @@
-/** One node of kubeadm: the repairs, the check of an upgrade, and a namespace that was deleted. */
+/**
+ * One node of kubeadm: the repairs, the check of an upgrade, and a namespace that was deleted.
+ * @module-tag control-plane
+ */
 import { join } from "node:path";
 import { describe, expect } from "vitest";
 import { eventually, StaticPods } from "../harness/drivers/static-pods.ts";

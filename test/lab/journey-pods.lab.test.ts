@@ -1,6 +1,7 @@
 /**
  * A StatefulSet on a real node, with TLS, a password, a user other than root, and `fsGroup`.
  * @module-tag promise/pods
+ * @module-tag control-plane
  */
 import { afterAll, expect } from "vitest";
 import type { UpgradeCheck } from "../../src/index.ts";

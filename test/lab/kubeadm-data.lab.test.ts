@@ -1,4 +1,7 @@
-/** Three nodes of kubeadm lose their quorum, and then their data. The tests build on each other. */
+/**
+ * Three nodes of kubeadm lose their quorum, and then their data. The tests build on each other.
+ * @module-tag control-plane
+ */
 import { rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect } from "vitest";

@@ -1,4 +1,7 @@
-/** kubeadm with an external etcd that quorate has built, as docs/kubernetes.md describes it. */
+/**
+ * kubeadm with an external etcd that quorate has built, as docs/kubernetes.md describes it.
+ * @module-tag control-plane
+ */
 import { cp, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";

@@ -1,4 +1,7 @@
-/** Nodes of kubeadm that serve other data than they had. The tests build on each other, and end with one node. */
+/**
+ * Nodes of kubeadm that serve other data than they had. The tests build on each other, and end with one node.
+ * @module-tag control-plane
+ */
 import { readFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect } from "vitest";

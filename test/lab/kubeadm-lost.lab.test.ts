@@ -1,4 +1,7 @@
-/** A control plane of kubeadm is lost whole, with the operator's machine. Only a backup and its keys are left. */
+/**
+ * A control plane of kubeadm is lost whole, with the operator's machine. Only a backup and its keys are left.
+ * @module-tag control-plane
+ */
 import { cp, mkdtemp, readdir, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

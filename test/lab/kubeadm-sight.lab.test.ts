@@ -1,4 +1,7 @@
-/** What quorate shows of kubeadm's nodes, and what it leaves to kubeadm. The tests build on each other. */
+/**
+ * What quorate shows of kubeadm's nodes, and what it leaves to kubeadm. The tests build on each other.
+ * @module-tag control-plane
+ */
 import { once } from "node:events";
 import { appendFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";

@@ -1,4 +1,7 @@
-/** Three nodes of kubeadm are adopted, have trouble with one member at a time, and are given back. In this order. */
+/**
+ * Three nodes of kubeadm are adopted, have trouble with one member at a time, and are given back. In this order.
+ * @module-tag control-plane
+ */
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect } from "vitest";

@@ -1,4 +1,7 @@
-/** What the last release's repairs have stored on a pod's volume, and in its annotation. */
+/**
+ * What the last release's repairs have stored on a pod's volume, and in its annotation.
+ * @module-tag control-plane
+ */
 import { beforeAll } from "vitest";
 import { ofLastRelease } from "../releases/each-release.ts";
 import { buildLastRelease } from "../releases/releases.ts";

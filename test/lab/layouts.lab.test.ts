@@ -1,6 +1,7 @@
 /**
  * One layout of `npm run test:layouts`, with the traits that have done most harm.
  * @module-tag promise/listed-clients
+ * @module-tag control-plane
  */
 import { rmSync } from "node:fs";
 import { readFile } from "node:fs/promises";

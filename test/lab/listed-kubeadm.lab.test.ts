@@ -1,4 +1,7 @@
-/** Two control planes of the real kubeadm follow their etcd through new hosts, a new CA and a restore. */
+/**
+ * Two control planes of the real kubeadm follow their etcd through new hosts, a new CA and a restore.
+ * @module-tag control-plane
+ */
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { parse } from "yaml";
 import { needClients } from "../recovery/real-clients.ts";

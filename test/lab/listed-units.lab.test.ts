@@ -1,6 +1,7 @@
 /**
  * Two real kube-apiservers in units follow their etcd. No package has flanneld, so a unit that runs etcdctl on
  * flanneld's variables stands in for it.
+ * @module-tag control-plane
  */
 import { copyFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";

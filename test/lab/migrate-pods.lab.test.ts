@@ -1,4 +1,7 @@
-/** `quorate migrate` on StatefulSets in the shape of Bitnami's chart, with a real kubelet. The tests build on each other. */
+/**
+ * `quorate migrate` on StatefulSets in the shape of Bitnami's chart, with a real kubelet. The tests build on each other.
+ * @module-tag control-plane
+ */
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { readdirSync, readFileSync } from "node:fs";

@@ -1,4 +1,7 @@
-/** Repairs on three nodes of kubeadm, without a cluster file. */
+/**
+ * Repairs on three nodes of kubeadm, without a cluster file.
+ * @module-tag control-plane
+ */
 import { loseData, StaticPods, untilLogged } from "../harness/drivers/static-pods.ts";
 import { makeLeader } from "../harness/etcdctl.ts";
 import { testOn } from "../harness/fixture.ts";

@@ -1,4 +1,7 @@
-/** Two of three pods lose their data. */
+/**
+ * Two of three pods lose their data.
+ * @module-tag control-plane
+ */
 import { needClients } from "../recovery/real-clients.ts";
 import { fixedCases } from "../repairs/fixed-cases.ts";
 

@@ -1,4 +1,7 @@
-/** Repairs and their rehearsals on StatefulSets in the shapes of other people's charts, with a real kubelet. */
+/**
+ * Repairs and their rehearsals on StatefulSets in the shapes of other people's charts, with a real kubelet.
+ * @module-tag control-plane
+ */
 import { afterAll, describe, expect } from "vitest";
 import { needClients } from "../recovery/real-clients.ts";
 import { harm } from "../harness/harms.ts";

@@ -1,4 +1,7 @@
-/** The library's functions for certificates, with a real CA in a temporary folder and stopped members. */
+/**
+ * The library's functions for certificates, with a real CA in a temporary folder and stopped members.
+ * @module-tag slow
+ */
 import { X509Certificate } from "node:crypto";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";

@@ -1,4 +1,7 @@
-/** The calls of an opened cluster, on a fake world: consent, errors and closing. */
+/**
+ * The calls of an opened cluster, on a fake world: consent, errors and closing.
+ * @module-tag slow
+ */
 import { readFileSync } from "node:fs";
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { currentAccess, withAccess } from "../../src/adapters/host/access.ts";

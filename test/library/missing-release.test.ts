@@ -1,4 +1,7 @@
-/** A rebuild that has to install etcd, while no source can be reached. */
+/**
+ * A rebuild that has to install etcd, while no source can be reached.
+ * @module-tag slow
+ */
 import { afterEach, beforeEach, expect, it } from "vitest";
 import type { Host } from "../../src/adapters/host/host.ts";
 import { QuorateError } from "../../src/base/errors/errors.ts";

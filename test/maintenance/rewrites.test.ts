@@ -1,4 +1,7 @@
-/** No compaction is at a rewrite, a revision that deletes a key and writes it again; and a repair reads the keys back. */
+/**
+ * No compaction is at a rewrite, a revision that deletes a key and writes it again; and a repair reads the keys back.
+ * @module-tag slow
+ */
 import { describe, expect, it, vi } from "vitest";
 import { EtcdError, type Member } from "../../src/adapters/etcd/cluster.ts";
 import { isRewrite } from "../../src/adapters/etcd/keys/rewrites.ts";

@@ -1,4 +1,7 @@
-/** Checks the board against Grafana's schema, which Grafana publishes as TypeScript types. */
+/**
+ * Checks the board against Grafana's schema, which Grafana publishes as TypeScript types.
+ * @module-tag slow
+ */
 import { fileURLToPath } from "node:url";
 import ts from "typescript";
 import { expect, test } from "vitest";

@@ -1,4 +1,7 @@
-/** Prometheus' own tool checks the metrics, the rules and the scrape configuration. */
+/**
+ * Prometheus' own tool checks the metrics, the rules and the scrape configuration.
+ * @module-tag slow
+ */
 import { spawnSync } from "node:child_process";
 import { X509Certificate } from "node:crypto";
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";

@@ -1,4 +1,7 @@
-/** The moves of a migration, on a model of a StatefulSet's controller and its members. */
+/**
+ * The moves of a migration, on a model of a StatefulSet's controller and its members.
+ * @module-tag slow
+ */
 import { isDeepStrictEqual } from "node:util";
 import { describe, expect, test } from "vitest";
 import type { Definition, Template } from "../../src/platforms/bitnami/migration/manifests.ts";

@@ -1,4 +1,7 @@
-/** The monitor on fake worlds, with real files and real receivers of notifications. */
+/**
+ * The monitor on fake worlds, with real files and real receivers of notifications.
+ * @module-tag slow
+ */
 import { appendFileSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

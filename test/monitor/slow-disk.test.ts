@@ -1,6 +1,7 @@
 /**
  * The monitor's state on a disk that takes longer to write than the loops pause.
  * @module-tag mocks
+ * @module-tag slow
  */
 import { mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";

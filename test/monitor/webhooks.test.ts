@@ -1,4 +1,7 @@
-/** Formats, headers and refusals of webhooks, against servers on loopback that stand for the receivers. */
+/**
+ * Formats, headers and refusals of webhooks, against servers on loopback that stand for the receivers.
+ * @module-tag slow
+ */
 import { once } from "node:events";
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { createServer, type IncomingHttpHeaders } from "node:http";

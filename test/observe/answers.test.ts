@@ -1,4 +1,7 @@
-/** How answers of members, hosts and records change the observation: all cases on one page, in __golden__. */
+/**
+ * How answers of members, hosts and records change the observation: all cases on one page, in __golden__.
+ * @module-tag slow
+ */
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

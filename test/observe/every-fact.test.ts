@@ -1,4 +1,7 @@
-/** How changes of the observation of a healthy cluster change the facts: all cases on one page, in __golden__. */
+/**
+ * How changes of the observation of a healthy cluster change the facts: all cases on one page, in __golden__.
+ * @module-tag slow
+ */
 import { expect, it } from "vitest";
 import type { ListedMember, MemberStatus } from "../../src/adapters/etcd/cluster.ts";
 import type { PathStat, Reachable } from "../../src/adapters/host/host.ts";

@@ -1,4 +1,7 @@
-/** Facts from an observation. Something unknown never counts as absent. */
+/**
+ * Facts from an observation. Something unknown never counts as absent.
+ * @module-tag slow
+ */
 import { describe, expect, it } from "vitest";
 import type { DataFact, HostObservation } from "../../src/adapters/host/host.ts";
 import { EtcdError } from "../../src/adapters/etcd/cluster.ts";

@@ -1,9 +1,11 @@
-/** GitHub's workflows, as far as they can be checked without GitHub. */
+/**
+ * GitHub's workflows, as far as they can be checked without GitHub.
+ * @module-tag slow
+ */
 import { spawnSync } from "node:child_process";
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { parse } from "yaml";
 import { project } from "../lab/folders.ts";
 import { needProgram } from "../support/programs.ts";
 import { needActionlint } from "./actionlint.ts";
@@ -35,10 +37,4 @@ test("the scripts that the workflows call exist", () => {
   const called = names.flatMap((name) => textOf(name).match(/(scripts|\.ci)\/[\w.-]+/g) ?? []);
   expect(called).toContain(".ci/run");
   expect(called.filter((path) => !existsSync(join(project, path)))).toEqual([]);
-});
-
-test("the nightly parts are numbered from 1 without a gap, so together they have every file", () => {
-  const parts: number[] = parse(textOf("nightly.yml")).jobs.all.strategy.matrix.part;
-  expect(parts.length).toBeGreaterThan(1);
-  expect(parts).toEqual(parts.map((_, index) => index + 1));
 });

@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import { X509Certificate } from "node:crypto";
 import { readdirSync, readFileSync, statSync } from "node:fs";
 import { join } from "node:path";

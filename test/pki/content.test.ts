@@ -1,4 +1,7 @@
-/** Checks the content of issued certificates with openssl. */
+/**
+ * Checks the content of issued certificates with openssl.
+ * @module-tag slow
+ */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";

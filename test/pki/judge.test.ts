@@ -1,4 +1,7 @@
-/** How quorate checks the certificates on a host. */
+/**
+ * How quorate checks the certificates on a host.
+ * @module-tag slow
+ */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";

@@ -1,6 +1,7 @@
 /**
  * Simulates kill -9 before each writing call in turn, and in the middle of each write. A partial set must never be read
  * as complete, and the next run must finish with the same CA.
+ * @module-tag slow
  */
 import { existsSync, readFileSync } from "node:fs";
 import type { FileHandle } from "node:fs/promises";

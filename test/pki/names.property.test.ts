@@ -1,4 +1,7 @@
-/** For any spec of members: every certificate covers its own member's addresses, and no peer certificate another's. */
+/**
+ * For any spec of members: every certificate covers its own member's addresses, and no peer certificate another's.
+ * @module-tag slow
+ */
 import { X509Certificate } from "node:crypto";
 import { isIP } from "node:net";
 import * as fc from "fast-check";

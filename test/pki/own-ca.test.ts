@@ -1,4 +1,7 @@
-/** The cluster's own CA: there is only one, and it is complete and private, also after an interrupted creation. */
+/**
+ * The cluster's own CA: there is only one, and it is complete and private, also after an interrupted creation.
+ * @module-tag slow
+ */
 import { spawn } from "node:child_process";
 import { chmodSync, existsSync, readFileSync, rmSync, utimesSync, writeFileSync } from "node:fs";
 import { createPrivateKey } from "node:crypto";

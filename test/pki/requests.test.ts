@@ -1,4 +1,7 @@
-/** Keys that stay on the host: quorate signs a request, and uses only the public key in it. */
+/**
+ * Keys that stay on the host: quorate signs a request, and uses only the public key in it.
+ * @module-tag slow
+ */
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";

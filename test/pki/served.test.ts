@@ -1,4 +1,7 @@
-/** TLS handshakes with issued certificates, and reading the certificate that a listener serves. */
+/**
+ * TLS handshakes with issued certificates, and reading the certificate that a listener serves.
+ * @module-tag slow
+ */
 import { createServer as createTcpServer, type AddressInfo, type Server } from "node:net";
 import { connect, createServer, type TlsOptions } from "node:tls";
 import { readFileSync } from "node:fs";

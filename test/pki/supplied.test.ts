@@ -1,4 +1,7 @@
-/** Certificates that the operator supplies. Each problem has its own code and names the file. */
+/**
+ * Certificates that the operator supplies. Each problem has its own code and names the file.
+ * @module-tag slow
+ */
 import { chmodSync, copyFileSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";

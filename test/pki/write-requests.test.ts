@@ -1,4 +1,7 @@
-/** `certs csr`, judged by openssl. */
+/**
+ * `certs csr`, judged by openssl.
+ * @module-tag slow
+ */
 import { appendFileSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";

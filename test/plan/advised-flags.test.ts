@@ -1,4 +1,7 @@
-/** The commands that a plan's problems advise have the flags that named the cluster. */
+/**
+ * The commands that a plan's problems advise have the flags that named the cluster.
+ * @module-tag slow
+ */
 import { expect, test } from "vitest";
 import { digestOf } from "../../src/engine/plan/digest.ts";
 import { planOf, survey } from "../../src/jobs/run/survey/survey.ts";

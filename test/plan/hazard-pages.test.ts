@@ -1,4 +1,7 @@
-/** The problems that hazard checks find in many situations, on one page for each topic. */
+/**
+ * The problems that hazard checks find in many situations, on one page for each topic.
+ * @module-tag slow
+ */
 import { expect, it } from "vitest";
 import { problemLine, problemsIn, type Situation } from "./observed.ts";
 import { dataHazards } from "./hazard-cases/data.ts";

@@ -1,4 +1,7 @@
-/** Each hazard has its code, and its severity decides whether anything is planned. */
+/**
+ * Each hazard has its code, and its severity decides whether anything is planned.
+ * @module-tag slow
+ */
 import { beforeAll, describe, expect, it } from "vitest";
 import { QuorateError, type ErrorCode } from "../../src/base/errors/errors.ts";
 import type { Plan, Problem } from "../../src/engine/plan/plan.ts";

@@ -1,4 +1,7 @@
-/** For each goal: its plan is checked for what its steps need, and for nothing else. */
+/**
+ * For each goal: its plan is checked for what its steps need, and for nothing else.
+ * @module-tag slow
+ */
 import { describe, expect, it } from "vitest";
 import type { DiskFact } from "../../src/adapters/host/host.ts";
 import { everyone, type Spec } from "../../src/cluster-file/spec.ts";

@@ -1,4 +1,7 @@
-/** Plans of restores, from surveys of the fake world that are changed in one respect each. */
+/**
+ * Plans of restores, from surveys of the fake world that are changed in one respect each.
+ * @module-tag slow
+ */
 import { beforeAll, expect, it } from "vitest";
 import { everyone } from "../../src/cluster-file/spec.ts";
 import { QuorateError } from "../../src/base/errors/errors.ts";

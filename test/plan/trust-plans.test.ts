@@ -1,4 +1,7 @@
-/** Plans for certificates: another CA, CRLs, renewal, and TLS for a plaintext cluster. */
+/**
+ * Plans for certificates: another CA, CRLs, renewal, and TLS for a plaintext cluster.
+ * @module-tag slow
+ */
 import { expect, it } from "vitest";
 import type { TrustAnchors } from "../../src/adapters/pki/authority.ts";
 import type { Facts } from "../../src/engine/observe/facts.ts";

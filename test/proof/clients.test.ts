@@ -1,4 +1,7 @@
-/** A sample of the proof with listed clients. The whole of it is `npm run proof -- --clients`. */
+/**
+ * A sample of the proof with listed clients. The whole of it is `npm run proof -- --clients`.
+ * @module-tag slow
+ */
 import { expect, it } from "vitest";
 import { converge } from "../../src/engine/plan/converge.ts";
 import { explores, seed } from "../support/matrix.ts";

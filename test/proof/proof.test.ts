@@ -1,4 +1,7 @@
-/** A sample of the proof. The whole proof is `npm run proof`. */
+/**
+ * A sample of the proof. The whole proof is `npm run proof`.
+ * @module-tag slow
+ */
 import { describe, expect, it } from "vitest";
 import { converge } from "../../src/engine/plan/converge.ts";
 import { changes } from "./changes.ts";

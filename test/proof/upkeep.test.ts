@@ -1,4 +1,7 @@
-/** A sample of the proof for maintenance plans. */
+/**
+ * A sample of the proof for maintenance plans.
+ * @module-tag slow
+ */
 import { describe, expect, it } from "vitest";
 import { converge } from "../../src/engine/plan/converge.ts";
 import { goals } from "../../src/engine/plan/goals/goals.ts";

@@ -1,4 +1,7 @@
-/** Properties 3, 4 and 5 of ARCHITECTURE.md: plans for random facts, including impossible ones. */
+/**
+ * Properties 3, 4 and 5 of ARCHITECTURE.md: plans for random facts, including impossible ones.
+ * @module-tag slow
+ */
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { plannedClusterId } from "../../src/engine/observe/facts-of.ts";

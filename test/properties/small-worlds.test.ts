@@ -1,4 +1,7 @@
-/** Every small world: three members in every state, with and without the operator's records of the cluster. */
+/**
+ * Every small world: three members in every state, with and without the operator's records of the cluster.
+ * @module-tag slow
+ */
 import { beforeAll, describe, expect, it } from "vitest";
 import { quorum } from "../../src/engine/observe/quorum.ts";
 import { isEmpty, refused, type Plan } from "../../src/engine/plan/plan.ts";

@@ -1,4 +1,7 @@
-/** Properties 2 and 7 of ARCHITECTURE.md, on the fake world. */
+/**
+ * Properties 2 and 7 of ARCHITECTURE.md, on the fake world.
+ * @module-tag slow
+ */
 import { dirname } from "node:path";
 import * as fc from "fast-check";
 import { beforeAll, describe, expect, it } from "vitest";

@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import { generateX25519Identity, identityToRecipient, Decrypter, armor } from "age-encryption";
 import { createPrivateKey, createPublicKey } from "node:crypto";
 import { existsSync } from "node:fs";

@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import { cpSync, existsSync, readFileSync, rmSync } from "node:fs";
 import { createPrivateKey, createPublicKey, X509Certificate } from "node:crypto";
 import { join } from "node:path";

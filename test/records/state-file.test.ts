@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import { generateX25519Identity, identityToRecipient, Decrypter, armor } from "age-encryption";
 import { mkdir, mkdtemp, readdir, readFile, readlink, rm, stat, symlink, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";

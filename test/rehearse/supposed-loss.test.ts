@@ -1,4 +1,7 @@
-/** What a rehearsal plans from the supposed loss, and asks of the members that serve. */
+/**
+ * What a rehearsal plans from the supposed loss, and asks of the members that serve.
+ * @module-tag slow
+ */
 import { describe, expect, test } from "vitest";
 import { EtcdError } from "../../src/adapters/etcd/cluster.ts";
 import { surveyDatabase } from "../../src/jobs/run/survey/survey-database.ts";

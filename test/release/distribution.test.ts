@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";

@@ -1,4 +1,7 @@
-/** The sources of binaries that reach this machine's own package archives: apt, and on request Go's modules. */
+/**
+ * The sources of binaries that reach this machine's own package archives: apt, and on request Go's modules.
+ * @module-tag downloads
+ */
 import { execFileSync } from "node:child_process";
 import { stat } from "node:fs/promises";
 import { join } from "node:path";

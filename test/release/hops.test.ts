@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { hopsBetween, targetOf, type Hops, type HopRefusal, type UpgradeHop } from "../../src/base/versions/hops.ts";

@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import { subscribe, unsubscribe } from "node:diagnostics_channel";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

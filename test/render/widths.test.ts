@@ -1,4 +1,7 @@
-/** Every table, plan and message at 80 columns, with long values: it fits, and nothing of a value is lost. */
+/**
+ * Every table, plan and message at 80 columns, with long values: it fits, and nothing of a value is lost.
+ * @module-tag slow
+ */
 import stringWidth from "string-width";
 import { describe, expect, it } from "vitest";
 import type { DrillReport } from "../../src/adapters/records/drill-report.ts";

@@ -1,4 +1,7 @@
-/** What a renewal in place does with flanneld's certificate, with copies, and with the other leaves of the CA. */
+/**
+ * What a renewal in place does with flanneld's certificate, with copies, and with the other leaves of the CA.
+ * @module-tag slow
+ */
 import { copyFileSync, readdirSync, readFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { describe, expect, test } from "vitest";

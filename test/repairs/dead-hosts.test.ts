@@ -1,4 +1,7 @@
-/** How a dead host shows depends on the network and on the moment. Every recorded one is judged again in each way. */
+/**
+ * How a dead host shows depends on the network and on the moment. Every recorded one is judged again in each way.
+ * @module-tag slow
+ */
 import { expect, test } from "vitest";
 import { diagnose } from "../../src/engine/diagnosis/diagnose.ts";
 import type { ClusterEvidence, MemberEvidence } from "../../src/engine/diagnosis/evidence/cluster-evidence.ts";

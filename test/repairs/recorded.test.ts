@@ -1,4 +1,7 @@
-/** Judges the evidence of every recorded case again. `npm run test:repairs -- --record` stores it. */
+/**
+ * Judges the evidence of every recorded case again. `npm run test:repairs -- --record` stores it.
+ * @module-tag slow
+ */
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

@@ -1,4 +1,7 @@
-/** `npm run lint` enforces the import rules of ARCHITECTURE.md. This test checks that every rule finds a violation. */
+/**
+ * `npm run lint` enforces the import rules of ARCHITECTURE.md. This test checks that every rule finds a violation.
+ * @module-tag slow
+ */
 import { execFile } from "node:child_process";
 import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";

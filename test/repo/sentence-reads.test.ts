@@ -1,6 +1,7 @@
 /**
  * A sentence that is copied without its remedies looks like safe prose to engine/apply/rest-of-repair.ts, although it
  * may repeat the run. `adviceOf`, `remediesOf` and an error's `advice` pass both on.
+ * @module-tag slow
  */
 import { expect, test } from "vitest";
 import { sentenceReads } from "./sentence-reads.ts";

@@ -1,4 +1,7 @@
-/** Every `.sh` file of the product is POSIX sh that ShellCheck accepts. */
+/**
+ * Every `.sh` file of the product is POSIX sh that ShellCheck accepts.
+ * @module-tag slow
+ */
 import { spawnSync } from "node:child_process";
 import { readdirSync } from "node:fs";
 import { fileURLToPath } from "node:url";

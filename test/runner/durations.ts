@@ -13,6 +13,16 @@ const path = new URL("durations.json", import.meta.url);
 
 export const readDurations = (): Durations => JSON.parse(readFileSync(path, "utf8")) as Durations;
 
+/** A run of only a file's tests of promises has its own name in the ledger, so it is no pass of the file. */
+export const partialName = (file: string): string => `${file} (promises)`;
+
+/** @returns the durations in the gate, which runs only a part of most files */
+export function ofPromises(durations: Durations): Durations {
+  const entries = Object.entries(durations);
+  const partial = entries.filter(([name]) => name.endsWith(partialName("")));
+  return Object.fromEntries([...entries, ...partial.map(([name, time]) => [name.replace(partialName(""), ""), time])]);
+}
+
 /** @returns for each of these jobs its newest pass in the ledger, or else its known duration */
 export function renewed(known: Durations, names: readonly string[], ledger: readonly Entry[]): Durations {
   const durations: Record<string, Duration> = {};

@@ -2,13 +2,13 @@
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { project } from "../lab/folders.ts";
-import { longUnitFiles, slowUnitFiles } from "./lists.ts";
 import { promisesIn } from "./promises.ts";
+import { hasTag } from "./tags.ts";
 
 export type Tier = "unit" | "slow" | "smoke" | "e2e" | "lab";
 
 /** `quick` is `npm test`. */
-export type SetName = "quick" | "changed" | "gate" | "all" | "explore";
+export type SetName = "quick" | "gate" | "all" | "explore";
 
 export const smokeFile = "test/cli/smoke.e2e.test.ts";
 
@@ -17,13 +17,13 @@ export function tierOf(file: string): Tier {
   if (file === smokeFile) return "smoke";
   if (file.endsWith(".e2e.test.ts")) return "e2e";
   if (file.endsWith(".lab.test.ts")) return "lab";
-  return slowUnitFiles.includes(file) ? "slow" : "unit";
+  return hasTag(file, "slow") ? "slow" : "unit";
 }
 
 /** Of such a tier, the gate has only the tests of promises. */
 export const isReal = (tier: Tier): boolean => tier === "e2e" || tier === "lab";
 
-const isQuick = (file: string): boolean => ["unit", "smoke"].includes(tierOf(file)) && !longUnitFiles.includes(file);
+const isQuick = (file: string): boolean => ["unit", "smoke"].includes(tierOf(file));
 
 const isInGate = (file: string): boolean => promisesIn(file).length > 0;
 
@@ -34,7 +34,7 @@ export function everyFile(): string[] {
     .sort();
 }
 
-export function filesOf(set: Exclude<SetName, "changed" | "explore">): string[] {
+export function filesOf(set: Exclude<SetName, "explore">): string[] {
   switch (set) {
     case "quick":
       return everyFile().filter(isQuick);

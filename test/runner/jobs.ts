@@ -1,7 +1,8 @@
-/** A job is one process that the queue admits: a test file, the unit tests together, or a check. */
+/** A job is one process that the queue admits: a file with real etcd, many unit files, or a check. */
+import { availableParallelism } from "node:os";
 import type { Duration, Durations } from "./durations.ts";
 import { tierOf, type SetName, type Tier } from "./files.ts";
-import { aloneFiles } from "./lists.ts";
+import { hasTag } from "./tags.ts";
 
 export type Job = TestJob | CheckJob;
 
@@ -28,58 +29,86 @@ export interface CheckJob extends Queued {
 /** The checks of each set. */
 export const scriptsOf: Readonly<Record<SetName, readonly string[]>> = {
   quick: ["check", "lint:code"],
-  changed: [],
   gate: ["format:check", "lint:imports"],
   all: ["check", "lint:code", "format:check", "lint:imports"],
   explore: [],
 };
 
 export const checkName = (script: string): string => `npm run ${script}`;
-const unitJobName = "unit tests";
 
 /** For a new file. */
 const unmeasured: Duration = { wallSeconds: 120, cpuSeconds: 80 };
-const secondsPerUnitFile = 0.6;
+const secondsPerFile = { unit: 0.4, slow: 7 };
+/** A process pays for loading and compiling the product once. A run that is stopped loses at most so many files. */
+const slowFilesPerJob = 45;
+
 /** A file that mostly waits still needs a core when its members start or elect a leader. */
 const lightest = 0.5;
 const heaviest = 1;
-/** The checks and the unit tests use two cores, and leave room for the cluster of the smoke test. */
+/** The checks and the quick unit tests use two cores, and leave room for the cluster of the smoke test. */
 const ofTwoWorkers = 2 - lightest;
+const ofOneWorker = 0.9;
+/** A control plane keeps about one core busy. It leaves room for one worker, and none for another control plane. */
+const ofControlPlane = Math.max(2, availableParallelism()) - ofOneWorker;
 
-/** @returns the jobs in the order of a run: the longest first, and at the end those that run alone */
+/**
+ * @returns the jobs in the order of a run. A heavy job leaves a core idle while it waits for lighter ones to end, so the
+ * heavy ones come first, and the shortest last.
+ */
 export function jobsOf(files: readonly string[], scripts: readonly string[], durations: Durations): Job[] {
-  const secondsOf = (name: string): number => (durations[name] ?? unmeasured).wallSeconds;
-  const jobs: Job[] = scripts.map((script) => {
+  const durationOf = (name: string): Duration => durations[name] ?? unmeasured;
+  const ofTiers = (...tiers: Tier[]): string[] => files.filter((file) => tiers.includes(tierOf(file)));
+  const checks = scripts.map((script): Job => {
     const name = checkName(script);
-    return { kind: "check", name, script, weight: ofTwoWorkers, expectedSeconds: secondsOf(name) };
+    return { kind: "check", name, script, weight: ofTwoWorkers, expectedSeconds: durationOf(name).wallSeconds };
   });
-  const quick = files.filter((file) => tierOf(file) === "unit");
-  if (quick.length > 0) {
-    jobs.push({
-      kind: "tests",
-      name: unitJobName,
-      tier: "unit",
-      files: quick,
-      weight: ofTwoWorkers,
-      expectedSeconds: quick.length * secondsPerUnitFile,
-    });
-  }
-  for (const name of files.filter((file) => tierOf(file) !== "unit")) {
-    const weight = weightOf(name, durations[name] ?? unmeasured);
-    jobs.push({ kind: "tests", name, tier: tierOf(name), files: [name], weight, expectedSeconds: secondsOf(name) });
-  }
-  return jobs.sort((one, other) => rankOf(one) - rankOf(other) || other.expectedSeconds - one.expectedSeconds);
+  const real = ofTiers("smoke", "e2e", "lab")
+    .map((file) => realJob(file, durationOf(file)))
+    .sort((one, other) => other.expectedSeconds - one.expectedSeconds);
+  const { alone = [], smoke = [], controlPlane = [], other = [] } = Object.groupBy(real, groupOf);
+  const quick = unitJobs("unit", ofTiers("unit"), Infinity, ofTwoWorkers);
+  const slow = unitJobs("slow", ofTiers("slow"), slowFilesPerJob, ofOneWorker);
+  return [...alone, ...checks, ...smoke, ...quick, ...alternating(slow, controlPlane), ...other];
+}
+
+/** Splits the files evenly into jobs of at most `most`. */
+function unitJobs(tier: "unit" | "slow", files: readonly string[], most: number, weight: number): TestJob[] {
+  if (files.length === 0) return [];
+  const count = Math.max(1, Math.ceil(files.length / most));
+  const size = Math.ceil(files.length / count);
+  return Array.from({ length: count }, (_, index) => {
+    const own = files.slice(index * size, (index + 1) * size);
+    const name = count === 1 ? `${tier} tests` : `${tier} tests ${index + 1} of ${count}`;
+    return { kind: "tests", name, tier, files: own, weight, expectedSeconds: own.length * secondsPerFile[tier] };
+  });
+}
+
+function realJob(file: string, duration: Duration): TestJob {
+  const weight = weightOf(file, duration);
+  return {
+    kind: "tests",
+    name: file,
+    tier: tierOf(file),
+    files: [file],
+    weight,
+    expectedSeconds: duration.wallSeconds,
+  };
 }
 
 function weightOf(file: string, { wallSeconds, cpuSeconds }: Duration): number {
-  if (aloneFiles.includes(file)) return Infinity;
+  if (hasTag(file, "alone")) return Infinity;
+  if (hasTag(file, "control-plane")) return ofControlPlane;
   if (tierOf(file) === "smoke") return lightest;
   return Math.min(heaviest, Math.max(lightest, cpuSeconds / wallSeconds));
 }
 
-/** Jobs of like weight follow each other, since a heavy one waits until lighter ones have ended. */
-function rankOf(job: Job): number {
-  if (job.kind === "check" || job.tier === "smoke") return 0;
-  if (job.weight === ofTwoWorkers) return 1;
-  return job.weight === Infinity ? 3 : 2;
+function groupOf({ weight, tier }: TestJob): "alone" | "controlPlane" | "smoke" | "other" {
+  if (weight === Infinity) return "alone";
+  if (weight === ofControlPlane) return "controlPlane";
+  return tier === "smoke" ? "smoke" : "other";
+}
+
+function alternating(some: readonly Job[], others: readonly Job[]): Job[] {
+  const pairs = some.flatMap((job, index) => [job, ...others.slice(index, index + 1)]);
+  return [...pairs, ...others.slice(some.length)];
 }

@@ -3,7 +3,7 @@ import { appendFileSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { renewed } from "./durations.ts";
+import { ofPromises, partialName, renewed } from "./durations.ts";
 import { append, passedNames, readLedger, type Entry } from "./ledger.ts";
 import { commitsSince, headOf, treeOf } from "./tree.ts";
 
@@ -47,6 +47,15 @@ test("durations come from the newest pass, and a deleted file loses its line", (
     a: { wallSeconds: 10, cpuSeconds: 2 },
     kept: known.kept,
   });
+});
+
+test("a run of a file's promises gives the gate its time, and is no pass of the file", () => {
+  const ledger = [entry(partialName("a"), { wallSeconds: 3 })];
+  const known = { a: { wallSeconds: 90, cpuSeconds: 60 }, b: { wallSeconds: 5, cpuSeconds: 1 } };
+  const durations = renewed(known, ["a", "b", partialName("a"), partialName("b")], ledger);
+  expect(durations).toMatchObject(known);
+  expect(ofPromises(durations)).toMatchObject({ a: { wallSeconds: 3, cpuSeconds: 2 }, b: known.b });
+  expect(passedNames(ledger, "t").has("a")).toBe(false);
 });
 
 test("the tree changes with a file, committed or not, and not with an empty commit", () => {

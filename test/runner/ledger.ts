@@ -5,7 +5,7 @@ import { testCache } from "../../scripts/test-cache.mjs";
 import type { Duration } from "./durations.ts";
 
 export interface Entry extends Duration {
-  /** A test file or a check. A unit file that shares its process has no CPU time of its own, so that is 0. */
+  /** A test file, its `partialName`, or a check. A unit file shares its process, so its CPU time is 0. */
   readonly name: string;
   readonly result: "passed" | "failed";
   readonly at: string;

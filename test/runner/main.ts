@@ -1,23 +1,19 @@
-/** The runner of `npm test`, `test:changed`, `test:gate`, `test:all` and `test:explore`. scripts/test.mjs starts it. */
+/** The runner of `npm test`, `test:gate`, `test:all` and `test:explore`. scripts/test.mjs starts it. */
 import { randomInt } from "node:crypto";
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { project } from "../lab/folders.ts";
-import { readDurations, renewed, writeDurations } from "./durations.ts";
+import { ofPromises, partialName, readDurations, renewed, writeDurations } from "./durations.ts";
 import { exploredFiles, shuffled } from "./explored-files.ts";
-import { everyFile, filesOf } from "./files.ts";
+import { everyFile, filesOf, isReal, smokeFile, tierOf } from "./files.ts";
 import { checkName, jobsOf, scriptsOf } from "./jobs.ts";
 import { passedNames, readLedger } from "./ledger.ts";
 import { killRunning } from "./measured.ts";
-import { readModules } from "./modules.ts";
-import { nearestTests } from "./nearest-tests.ts";
 import { optionsOf, usage, UsageError, type Options } from "./options.ts";
-import { jobsOfPart } from "./parts.ts";
 import { sumOf } from "./results.ts";
 import { runJobs } from "./run-jobs.ts";
-import { runOverdue } from "./run-overdue.ts";
 import { failuresOf, linesOf, type Summary } from "./summary.ts";
-import { changedSince, commitsSince, treeOf } from "./tree.ts";
+import { commitsSince, treeOf } from "./tree.ts";
 
 interface Chosen {
   readonly files: readonly string[];
@@ -26,32 +22,12 @@ interface Chosen {
 
 const exploreMinutes = 60;
 
-function filesOfSet({ set, since = "HEAD" }: Options): string[] {
-  if (set === "explore") return exploredFiles();
-  if (set !== "changed") return filesOf(set);
-  const changed = changedSince(project, since);
-  if (changed === undefined) throw new UsageError(`--since: "${since}" is no commit`);
-  return nearestTests(changed, readModules());
-}
-
-function chooseByWords(options: Options): Chosen {
-  const { set, words } = options;
-  const files = filesOfSet(options);
+function choose({ set, words }: Options): Chosen {
+  const files = set === "explore" ? exploredFiles() : filesOf(set);
   if (words.length === 0) return { files, scripts: scriptsOf[set] };
   const unknown = words.find((word) => !files.some((file) => file.includes(word)));
   if (unknown !== undefined) throw new UsageError(`no file of this set has "${unknown}" in its path`);
   return { files: files.filter((file) => words.some((word) => file.includes(word))), scripts: [] };
-}
-
-/** A part is chosen before the ledger is read, so it is the same on every machine. */
-function choose(options: Options): Chosen {
-  const chosen = chooseByWords(options);
-  if (options.part === undefined) return chosen;
-  const jobs = jobsOfPart(jobsOf(chosen.files, chosen.scripts, readDurations()), options.part);
-  return {
-    files: jobs.flatMap((job) => (job.kind === "tests" ? job.files : [])).sort(),
-    scripts: jobs.flatMap((job) => (job.kind === "check" ? [job.script] : [])),
-  };
 }
 
 /** Only `test:all` goes on from earlier runs. CI always runs its whole set. */
@@ -90,8 +66,7 @@ async function runSet(chosen: Chosen, options: Options, tree: string | undefined
   if (options.set === "explore") return explore(chosen, options, tree);
   const { files, scripts } = chosen;
   const run = { tree, secondsLeft: secondsLeftOf(options.minutes ?? Infinity), onlyPromises: options.set === "gate" };
-  const durations = readDurations();
-  if (options.minutes !== undefined) return runOverdue(jobsOf(files, scripts, durations), run);
+  const durations = run.onlyPromises ? ofPromises(readDurations()) : readDurations();
   if (options.set !== "quick" || scripts.length === 0) return runJobs(jobsOf(files, scripts, durations), run);
   const counts: Summary[] = [];
   for (const script of scripts) {
@@ -107,10 +82,12 @@ async function runSet(chosen: Chosen, options: Options, tree: string | undefined
 
 function renewDurations(): void {
   const known = readDurations();
-  const names = jobsOf(everyFile(), scriptsOf.all, known).map(({ name }) => name);
+  const real = (file: string): boolean => isReal(tierOf(file));
+  const whole = [...scriptsOf.all.map(checkName), smokeFile, ...everyFile().filter(real)];
+  const names = [...whole, ...filesOf("gate").filter(real).map(partialName)];
   const durations = renewed(known, names, readLedger());
   writeDurations(durations);
-  console.log(`test/runner/durations.json has ${Object.keys(durations).length} of ${names.length} jobs.`);
+  console.log(`test/runner/durations.json lacks ${whole.filter((name) => !(name in durations)).length} jobs.`);
 }
 
 /** For the last line of .ci/run. */
@@ -134,8 +111,6 @@ async function main(options: Options): Promise<number> {
     return 0;
   }
   const chosen = withoutPassed(choose(options), options, tree);
-  if (options.set === "changed" && chosen.files.length === 0)
-    console.log("No unit test uses a changed file. For committed changes, add `-- --since COMMIT`.");
   const summary = await runSet(chosen, options, tree);
   keepCount(options, summary);
   console.log(`\nAfter ${(process.uptime() / 60).toFixed(1)} minutes:\n${linesOf(summary, options).join("\n")}`);

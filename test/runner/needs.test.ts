@@ -1,7 +1,5 @@
-import { existsSync } from "node:fs";
 import { expect, test } from "vitest";
 import { filesOf, tierOf } from "./files.ts";
-import * as lists from "./lists.ts";
 import { needsOf, provideFor } from "./needs.ts";
 
 test("a file that lacks a program is named, no other one is, and each need is provided once", async () => {
@@ -19,12 +17,7 @@ test("`npm test` has no unit test that needs a program or a download", () => {
   expect(filesOf("quick").filter((file) => tierOf(file) === "unit" && needsOf(file).length > 0)).toEqual([]);
 });
 
-test.each(Object.entries(lists))("every file of %s exists", (_, files) => {
-  expect(files.filter((file) => !existsSync(file))).toEqual([]);
-});
-
-test("CI runs each unit file once, and none that shares its process needs anything", () => {
+test("CI runs each unit file once", () => {
   const isUnit = (file: string) => ["unit", "slow"].includes(tierOf(file));
   expect([...filesOf("quick"), ...filesOf("gate")].filter(isUnit).sort()).toEqual(filesOf("all").filter(isUnit));
-  expect(lists.longUnitFiles.flatMap(needsOf)).toEqual([]);
 });

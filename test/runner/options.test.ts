@@ -6,18 +6,11 @@ test("words and flags may come in any order", () => {
   expect(options).toMatchObject({ set: "all", words: ["lab/", "adopt"], minutes: 50, since: "HEAD~2", list: false });
 });
 
-test("a part is counted from 1", () => {
-  expect(optionsOf(["all", "--part", "2/3"]).part).toEqual({ index: 2, count: 3 });
-});
-
 test.each([
   [["gate", "--minutes", "5"], "this set has no --minutes"],
   [["all", "--seed", "5"], "this set has no --seed"],
   [["all", "--minutes", "soon"], '--minutes needs a whole number above 0, not "soon"'],
   [["all", "--full"], "Unknown option '--full'"],
-  [["all", "--part", "4/3"], '--part needs K/N with K from 1 to N, not "4/3"'],
-  [["all", "--part", "0/3"], "--part needs K/N"],
-  [["all", "--part", "2"], "--part needs K/N"],
   [["slow"], 'there is no set "slow"'],
 ])("refuses %j", (args, message) => {
   expect(() => optionsOf(args)).toThrow(message);

@@ -1,7 +1,6 @@
 /** The command line of the runner. */
 import { parseArgs } from "node:util";
 import type { SetName } from "./files.ts";
-import type { Part } from "./parts.ts";
 
 export interface Options {
   readonly set: SetName;
@@ -10,7 +9,6 @@ export interface Options {
   readonly list: boolean;
   readonly minutes: number | undefined;
   readonly since: string | undefined;
-  readonly part: Part | undefined;
   readonly again: boolean;
   /** A lab that this machine cannot have is no failure. */
   readonly allowNoLab: boolean;
@@ -21,16 +19,14 @@ export interface Options {
 export class UsageError extends Error {}
 
 export const usage = `npm test              [-- WORD… --list]
-npm run test:changed  [-- WORD… --list --since COMMIT]
 npm run test:gate     [-- WORD… --list --allow-no-lab]
-npm run test:all      [-- WORD… --list --allow-no-lab --minutes N --part K/N --since COMMIT --again --write-durations]
+npm run test:all      [-- WORD… --list --allow-no-lab --minutes N --since COMMIT --again --write-durations]
 npm run test:explore  [-- WORD… --list --allow-no-lab --minutes N --seed N]`;
 
 const flagsBySet: Readonly<Record<SetName, readonly string[]>> = {
   quick: ["list"],
-  changed: ["list", "since"],
   gate: ["list", "allow-no-lab"],
-  all: ["list", "allow-no-lab", "minutes", "part", "since", "again", "write-durations"],
+  all: ["list", "allow-no-lab", "minutes", "since", "again", "write-durations"],
   explore: ["list", "allow-no-lab", "minutes", "seed"],
 };
 
@@ -38,7 +34,6 @@ const flags = {
   list: { type: "boolean" },
   "allow-no-lab": { type: "boolean" },
   minutes: { type: "string" },
-  part: { type: "string" },
   since: { type: "string" },
   again: { type: "boolean" },
   seed: { type: "string" },
@@ -61,13 +56,6 @@ function wholeNumber(flag: string, text: string | undefined): number | undefined
   return Number(text);
 }
 
-function partOf(text: string | undefined): Part | undefined {
-  if (text === undefined) return undefined;
-  const [index = 0, count = 0] = /^\d+\/\d+$/.test(text) ? text.split("/").map(Number) : [];
-  if (index < 1 || index > count) throw new UsageError(`--part needs K/N with K from 1 to N, not "${text}"`);
-  return { index, count };
-}
-
 /** @param args the set, and what follows `--` @throws UsageError */
 export function optionsOf(args: readonly string[]): Options {
   const { values, positionals } = parsed(args);
@@ -82,7 +70,6 @@ export function optionsOf(args: readonly string[]): Options {
     list: values.list === true,
     minutes: wholeNumber("minutes", values.minutes),
     since: values.since,
-    part: partOf(values.part),
     again: values.again === true,
     allowNoLab: values["allow-no-lab"] === true,
     seed: wholeNumber("seed", values.seed),

@@ -10,7 +10,7 @@ export type Line =
       readonly state: string;
       readonly why: string;
     }
-  /** A test that has no tag, in a run of tagged tests. */
+  /** A test of no promise, in a run of the promises' tests. */
   | { readonly kind: "left out"; readonly file: string }
   | { readonly kind: "file ended"; readonly file: string; readonly seconds: number }
   | { readonly kind: "run ended" }

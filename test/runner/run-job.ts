@@ -3,11 +3,10 @@ import { chmodSync, mkdirSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { project } from "../lab/folders.ts";
-import type { Duration } from "./durations.ts";
+import { partialName, type Duration } from "./durations.ts";
 import { isReal, type Tier } from "./files.ts";
 import type { Job, TestJob } from "./jobs.ts";
 import type { Entry } from "./ledger.ts";
-import { downloadingFiles } from "./lists.ts";
 import { runMeasured, type Measured } from "./measured.ts";
 import { isRoot, type Isolate } from "./namespaces.ts";
 import { showProgress } from "./progress.ts";
@@ -19,7 +18,7 @@ import { hasTag } from "./tags.ts";
 export type Result = Pick<Entry, "name" | "result" | "wallSeconds" | "cpuSeconds">;
 
 export interface Outcome extends Count, Duration {
-  /** Of each of its files that has run whole, or of the check. */
+  /** Of each of its files, or of the check. */
   readonly results: readonly Result[];
   readonly log: string;
 }
@@ -36,9 +35,10 @@ const logs = join(project, ".cache", "tests");
 const vitest = join(project, "node_modules", "vitest", "vitest.mjs");
 const projects: Readonly<Record<Tier, string>> = { unit: "unit", slow: "unit", smoke: "smoke", e2e: "e2e", lab: "lab" };
 
+const downloads = (job: Job): boolean => job.kind === "tests" && job.files.some((file) => hasTag(file, "downloads"));
+
 /** Whether the job has listeners that would meet those of others. A lab makes its own namespaces. */
-export const needsNamespace = (job: Job): boolean =>
-  job.kind === "tests" && job.tier === "e2e" && !downloadingFiles.includes(job.name);
+export const needsNamespace = (job: Job): boolean => job.kind === "tests" && job.tier === "e2e" && !downloads(job);
 
 /** Unit tests get one only from root, since a user namespace would hide who owns a file. */
 const takesNamespace = (job: Job): boolean =>
@@ -51,7 +51,8 @@ function argvOf(job: Job, { onlyPromises }: Setting): string[] {
   const filter = onlyPromises === true && isReal(job.tier) ? [`--tagsFilter=${everyPromise}`] : [];
   const names = new Set(job.files.map((file) => (hasTag(file, "mocks") ? "mocks" : projects[job.tier])));
   const chosen = [...names].map((name) => `--project=${name}`);
-  return [process.execPath, vitest, "run", ...chosen, ...filter, ...reporters, ...files];
+  const workers = job.tier === "slow" ? ["--maxWorkers=1"] : [];
+  return [process.execPath, vitest, "run", ...chosen, ...workers, ...filter, ...reporters, ...files];
 }
 
 export async function runJob(job: Job, setting: Setting): Promise<Outcome> {
@@ -70,7 +71,7 @@ export async function runJob(job: Job, setting: Setting): Promise<Outcome> {
     NODE_COMPILE_CACHE: join(project, ".cache", "node"),
     QUORATE_EXPLORE: String(setting.explored ?? ""),
     // Each start of Node would read these CAs, and only a download needs them.
-    NODE_EXTRA_CA_CERTS: downloadingFiles.includes(job.name) ? process.env["NODE_EXTRA_CA_CERTS"] : undefined,
+    NODE_EXTRA_CA_CERTS: downloads(job) ? process.env["NODE_EXTRA_CA_CERTS"] : undefined,
   };
   const endProgress = job.kind === "tests" && job.tier === "unit" ? showProgress(job, report) : undefined;
   const measured = await runMeasured({ argv: argvOf(job, setting), env, isolate, log, report }).finally(endProgress);
@@ -98,8 +99,8 @@ function ofTests(job: TestJob, measured: Measured, lines: readonly Line[]): Omit
     const count = countFile(file, own);
     const share = { wallSeconds: secondsOf(own, "file ended"), cpuSeconds: 0 };
     counts.push(count);
-    if (own.some(({ kind }) => kind === "left out")) continue;
-    results.push({ name: file, result: resultOf(sumOf([ofJob, count])), ...(job.tier === "unit" ? share : whole) });
+    const name = own.some(({ kind }) => kind === "left out") ? partialName(file) : file;
+    results.push({ name, result: resultOf(sumOf([ofJob, count])), ...(projects[job.tier] === "unit" ? share : whole) });
   }
   return { ...sumOf(counts), ...whole, results };
 }

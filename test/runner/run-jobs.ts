@@ -30,7 +30,11 @@ export async function runJobs(
   const commit = headOf(project);
   const lacks = await provideFor(jobs.flatMap((job) => (job.kind === "tests" ? job.files : [])));
   const isolate = findIsolation();
-  let runnable = jobs.filter(({ name }) => !lacks.has(name));
+  let runnable = jobs.flatMap((job): Job[] => {
+    if (job.kind === "check") return [job];
+    const files = job.files.filter((file) => !lacks.has(file));
+    return files.length === 0 ? [] : [{ ...job, files }];
+  });
   if (isolate === undefined && runnable.some(needsNamespace)) {
     console.log("This user may make no network namespace, so the e2e files run one at a time.");
     runnable = runnable.map((job) => (needsNamespace(job) ? { ...job, weight: Infinity } : job));

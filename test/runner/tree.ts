@@ -35,11 +35,3 @@ export function commitsSince(checkout: string, commit: string): Set<string> | un
   const later = git(checkout, ["rev-list", "--ancestry-path", `${first}..HEAD`]) ?? "";
   return new Set([first, ...later.split("\n").filter((line) => line !== "")]);
 }
-
-/** @returns the paths that differ from a commit, new and deleted ones too; nothing if there is no such commit */
-export function changedSince(checkout: string, commit: string): string[] | undefined {
-  const changed = git(checkout, ["diff", "--name-only", "--no-renames", "-z", "--end-of-options", commit, "--"]);
-  if (changed === undefined) return undefined;
-  const added = git(checkout, ["ls-files", "--others", "--exclude-standard", "-z"]) ?? "";
-  return `${changed}${added}`.split("\0").filter((path) => path !== "");
-}

@@ -1,4 +1,7 @@
-/** Each change on one page: the steps, the quorum after each stage, and the state of the members. */
+/**
+ * Each change on one page: the steps, the quorum after each stage, and the state of the members.
+ * @module-tag slow
+ */
 import { describe, expect, it } from "vitest";
 import { changes } from "./changes.ts";
 import { Scenario } from "./scenario.ts";

@@ -1,4 +1,7 @@
-/** `quorate destroy` removes everything that quorate installed on a host, and nothing else. */
+/**
+ * `quorate destroy` removes everything that quorate installed on a host, and nothing else.
+ * @module-tag slow
+ */
 import { describe, expect, it } from "vitest";
 import { Killed } from "../fake/killed.ts";
 import { sampleSpec } from "../fake/sample-spec.ts";

@@ -1,4 +1,7 @@
-/** What `plan` and `up` make of systemd's drop-ins on quorate's own units. */
+/**
+ * What `plan` and `up` make of systemd's drop-ins on quorate's own units.
+ * @module-tag slow
+ */
 import { describe, expect, it } from "vitest";
 import type { Spec } from "../../src/cluster-file/spec.ts";
 import { status } from "../../src/jobs/status/status.ts";

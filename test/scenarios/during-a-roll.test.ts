@@ -1,4 +1,7 @@
-/** Failures of members, and jumps of the operator's clock, during a rolling restart. */
+/**
+ * Failures of members, and jumps of the operator's clock, during a rolling restart.
+ * @module-tag slow
+ */
 import { describe, expect, it } from "vitest";
 import { attempt } from "../fake/attempt.ts";
 import { FakeWorld } from "../fake/fake-world.ts";

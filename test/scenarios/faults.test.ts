@@ -2,6 +2,7 @@
  * Injects a fault at every step boundary of every change: etcd is killed, a host loses power, or a host becomes
  * unreachable. The run reports what failed, no other member stops, and after the fault has ended, the next run reaches
  * the same state as an undisturbed one.
+ * @module-tag slow
  */
 import { describe, expect, it } from "vitest";
 import type { Facts } from "../../src/engine/observe/facts.ts";

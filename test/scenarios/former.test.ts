@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import { describe, expect, it } from "vitest";
 import { attempt } from "../fake/attempt.ts";
 import { only } from "./changes.ts";

@@ -1,4 +1,7 @@
-/** Downgrades and upgrades that were reverted or interrupted: the next run completes or cancels them. */
+/**
+ * Downgrades and upgrades that were reverted or interrupted: the next run completes or cancels them.
+ * @module-tag slow
+ */
 import { describe, expect, it } from "vitest";
 import { EtcdError, type Member } from "../../src/adapters/etcd/cluster.ts";
 import { allowDowngrade } from "../../src/engine/steps/allow-downgrade.ts";

@@ -1,4 +1,7 @@
-/** The disk of c hangs: it gives its status and keeps its connections, but applies no proposal. */
+/**
+ * The disk of c hangs: it gives its status and keeps its connections, but applies no proposal.
+ * @module-tag slow
+ */
 import { describe, expect, it } from "vitest";
 import { formatQuorum, observedQuorum } from "../../src/engine/observe/quorum.ts";
 import { attempt, type Attempt, type AttemptOptions } from "../fake/attempt.ts";

@@ -1,4 +1,7 @@
-/** Kills quorate at every step boundary of every change. The next runs must reach the state of an undisturbed run. */
+/**
+ * Kills quorate at every step boundary of every change. The next runs must reach the state of an undisturbed run.
+ * @module-tag slow
+ */
 import { describe, expect, it } from "vitest";
 import type { Facts } from "../../src/engine/observe/facts.ts";
 import { quorum } from "../../src/engine/observe/quorum.ts";

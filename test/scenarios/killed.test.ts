@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import { describe, expect, it } from "vitest";
 import { attempt, factsNow, type Attempt } from "../fake/attempt.ts";
 import { FakeWorld } from "../fake/fake-world.ts";

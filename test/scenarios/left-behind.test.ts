@@ -1,4 +1,7 @@
-/** `quorate destroy` finds everything that quorate installed, also on hosts and in folders that left the file. */
+/**
+ * `quorate destroy` finds everything that quorate installed, also on hosts and in folders that left the file.
+ * @module-tag slow
+ */
 import { describe, expect, it } from "vitest";
 import type { PathsSpec, Spec } from "../../src/cluster-file/spec.ts";
 import { nothingToDo } from "../../src/render/plan-text.ts";

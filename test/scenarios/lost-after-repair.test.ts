@@ -1,4 +1,7 @@
-/** A host is lost at each stage after restored or recovered data serves. The operator then does what is advised. */
+/**
+ * A host is lost at each stage after restored or recovered data serves. The operator then does what is advised.
+ * @module-tag slow
+ */
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { writeEmptyDatabase } from "../../src/data/salvage/data-folder.ts";

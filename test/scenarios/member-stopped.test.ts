@@ -1,4 +1,7 @@
-/** `quorate stop MEMBER` stops one member, and the hosts record that. */
+/**
+ * `quorate stop MEMBER` stops one member, and the hosts record that.
+ * @module-tag slow
+ */
 import { describe, expect, it } from "vitest";
 import { standingStop } from "../../src/engine/observe/stop-record.ts";
 import { observe } from "../../src/engine/observe/observe.ts";

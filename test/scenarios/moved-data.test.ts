@@ -1,4 +1,7 @@
-/** `quorate up` moves a member's files, or gives them to another user, when the cluster file says so. */
+/**
+ * `quorate up` moves a member's files, or gives them to another user, when the cluster file says so.
+ * @module-tag slow
+ */
 import { describe, expect, it } from "vitest";
 import type { HostAction } from "../../src/adapters/host/host.ts";
 import type { PathsSpec, Spec } from "../../src/cluster-file/spec.ts";

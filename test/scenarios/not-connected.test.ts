@@ -1,4 +1,7 @@
-/** A member without connections after its restart gets its earlier settings back, and no other is restarted. */
+/**
+ * A member without connections after its restart gets its earlier settings back, and no other is restarted.
+ * @module-tag slow
+ */
 import { describe, expect, it } from "vitest";
 import { attempt, factsNow } from "../fake/attempt.ts";
 import { FakeWorld } from "../fake/fake-world.ts";

@@ -1,4 +1,7 @@
-/** `paths.data` or `paths.wal` is changed in the file of a cluster that has data. */
+/**
+ * `paths.data` or `paths.wal` is changed in the file of a cluster that has data.
+ * @module-tag slow
+ */
 import { describe, expect, it } from "vitest";
 import type { PathsSpec, Spec } from "../../src/cluster-file/spec.ts";
 import { attempt } from "../fake/attempt.ts";

@@ -1,4 +1,7 @@
-/** `service.user` is changed in the file of a cluster that has data. */
+/**
+ * `service.user` is changed in the file of a cluster that has data.
+ * @module-tag slow
+ */
 import { describe, expect, it } from "vitest";
 import type { Spec } from "../../src/cluster-file/spec.ts";
 import { attempt } from "../fake/attempt.ts";

@@ -1,4 +1,7 @@
-/** `quorate restart` restarts members with their current settings. */
+/**
+ * `quorate restart` restarts members with their current settings.
+ * @module-tag slow
+ */
 import { describe, expect, it } from "vitest";
 import { attempt, type Attempt } from "../fake/attempt.ts";
 import { FakeWorld } from "../fake/fake-world.ts";

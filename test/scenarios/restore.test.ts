@@ -1,4 +1,7 @@
-/** Restores on the fake world, with a fault at every step boundary. */
+/**
+ * Restores on the fake world, with a fault at every step boundary.
+ * @module-tag slow
+ */
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { fenceAddress } from "../../src/cluster-file/fence.ts";

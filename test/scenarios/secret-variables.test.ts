@@ -1,4 +1,7 @@
-/** A value of `service.environment` that comes from the operator's environment. */
+/**
+ * A value of `service.environment` that comes from the operator's environment.
+ * @module-tag slow
+ */
 import { spawnSync } from "node:child_process";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";

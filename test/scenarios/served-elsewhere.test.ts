@@ -1,4 +1,7 @@
-/** The file has new ports, and `up` was not run or not completed since, so members still serve at the old ports. */
+/**
+ * The file has new ports, and `up` was not run or not completed since, so members still serve at the old ports.
+ * @module-tag slow
+ */
 import { beforeEach, describe, expect, it } from "vitest";
 import { adviceOf } from "../../src/jobs/advise/collect-advice.ts";
 import { applyPlan } from "../../src/jobs/run/apply-plan.ts";

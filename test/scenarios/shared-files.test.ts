@@ -1,4 +1,7 @@
-/** `paths.links` and `paths.ca-copy`, in directories that Kubernetes uses too. */
+/**
+ * `paths.links` and `paths.ca-copy`, in directories that Kubernetes uses too.
+ * @module-tag slow
+ */
 import { describe, expect, it } from "vitest";
 import type { PathsSpec, Spec } from "../../src/cluster-file/spec.ts";
 import { attempt, type Attempt } from "../fake/attempt.ts";

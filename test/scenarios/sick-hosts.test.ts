@@ -1,4 +1,7 @@
-/** Hosts that answer, and whose disks are full or read-only. */
+/**
+ * Hosts that answer, and whose disks are full or read-only.
+ * @module-tag slow
+ */
 import { describe, expect, it } from "vitest";
 import type { Spec } from "../../src/cluster-file/spec.ts";
 import { holderOf } from "../../src/engine/apply/lock.ts";

@@ -1,4 +1,7 @@
-/** A roll trusts the members' logs for their connections, and falls back to the timer without them. */
+/**
+ * A roll trusts the members' logs for their connections, and falls back to the timer without them.
+ * @module-tag slow
+ */
 import { describe, expect, it } from "vitest";
 import { attempt } from "../fake/attempt.ts";
 import { changed, formed } from "./setting-changed.ts";

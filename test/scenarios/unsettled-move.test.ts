@@ -1,4 +1,7 @@
-/** While a move is pending or interrupted, nothing false is said, and the advice works. */
+/**
+ * While a move is pending or interrupted, nothing false is said, and the advice works.
+ * @module-tag slow
+ */
 import { describe, expect, it } from "vitest";
 import type { Spec } from "../../src/cluster-file/spec.ts";
 import { planRecovery } from "../../src/jobs/recover/plan-recovery.ts";

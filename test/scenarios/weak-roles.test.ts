@@ -1,4 +1,7 @@
-/** Where etcd's roles do not hold, a plan makes no new limited user or key, and holds up nothing else. */
+/**
+ * Where etcd's roles do not hold, a plan makes no new limited user or key, and holds up nothing else.
+ * @module-tag slow
+ */
 import { expect, test, vi } from "vitest";
 import type { AuthSpec } from "../../src/cluster-file/auth-spec.ts";
 import type { Spec } from "../../src/cluster-file/spec.ts";

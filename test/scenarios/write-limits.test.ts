@@ -1,4 +1,7 @@
-/** Settings with which a cluster would be healthy and refuse every write. */
+/**
+ * Settings with which a cluster would be healthy and refuse every write.
+ * @module-tag slow
+ */
 import { expect, it } from "vitest";
 import { attempt } from "../fake/attempt.ts";
 import { FakeWorld } from "../fake/fake-world.ts";

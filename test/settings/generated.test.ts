@@ -1,4 +1,7 @@
-/** The same settings give the same description in a unit, a container and a pod, whether the member runs or not. */
+/**
+ * The same settings give the same description in a unit, a container and a pod, whether the member runs or not.
+ * @module-tag slow
+ */
 import { posix } from "node:path";
 import { beforeAll, expect, test } from "vitest";
 import { inWorkFolder } from "../../src/base/files/work-folder.ts";

@@ -1,4 +1,7 @@
-/** The replacement of an expired CA, in the fake world. */
+/**
+ * The replacement of an expired CA, in the fake world.
+ * @module-tag slow
+ */
 import { expect, it } from "vitest";
 import type { Plan } from "../../src/engine/plan/plan.ts";
 import { attempt, factsNow } from "../fake/attempt.ts";

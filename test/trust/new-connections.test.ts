@@ -1,4 +1,7 @@
-/** Plans and runs by the rule of new connections, on the fake world. */
+/**
+ * Plans and runs by the rule of new connections, on the fake world.
+ * @module-tag slow
+ */
 import { expect, test, vi } from "vitest";
 import { EtcdError } from "../../src/adapters/etcd/cluster.ts";
 import { commonNameIn } from "../../src/base/tls/certificate.ts";

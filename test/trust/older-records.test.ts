@@ -1,4 +1,7 @@
-/** No command brings a CA back because the operator's records are from before a rotation. */
+/**
+ * No command brings a CA back because the operator's records are from before a rotation.
+ * @module-tag slow
+ */
 import { describe, expect, test } from "vitest";
 import { formatQuorum, observedQuorum } from "../../src/engine/observe/quorum.ts";
 import { attempt, type Attempt } from "../fake/attempt.ts";

@@ -1,4 +1,7 @@
-/** The phases of a change of the CA, in the fake world. */
+/**
+ * The phases of a change of the CA, in the fake world.
+ * @module-tag slow
+ */
 import { describe, expect, it } from "vitest";
 import { attempt, factsNow, type Attempt } from "../fake/attempt.ts";
 import { FakeWorld, type FakeSession } from "../fake/fake-world.ts";

@@ -1,4 +1,7 @@
-/** Certificate revocation lists, in the fake world. */
+/**
+ * Certificate revocation lists, in the fake world.
+ * @module-tag slow
+ */
 import { describe, expect, it } from "vitest";
 import type { Spec } from "../../src/cluster-file/spec.ts";
 import { trustPaths } from "../../src/engine/observe/question.ts";

@@ -1,4 +1,7 @@
-/** A cluster file that turns TLS off for a cluster with data, or on for a stopped cluster, changes nothing. */
+/**
+ * A cluster file that turns TLS off for a cluster with data, or on for a stopped cluster, changes nothing.
+ * @module-tag slow
+ */
 import { describe, expect, it } from "vitest";
 import { attempt } from "../fake/attempt.ts";
 import { FakeWorld } from "../fake/fake-world.ts";

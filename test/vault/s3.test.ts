@@ -1,4 +1,7 @@
-/** The S3 vault against a mock with the quirks that are reported of real stores. */
+/**
+ * The S3 vault against a mock with the quirks that are reported of real stores.
+ * @module-tag slow
+ */
 import { afterAll, beforeEach, describe, expect, onTestFinished, test, vi } from "vitest";
 import { removeInBatches } from "../../src/adapters/vault/in-bulk.ts";
 import { wholeOf } from "../../src/adapters/vault/whole.ts";

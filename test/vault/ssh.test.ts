@@ -1,4 +1,7 @@
-/** The scripts of the SSH vault, run by a program named ssh that starts them on this machine. */
+/**
+ * The scripts of the SSH vault, run by a program named ssh that starts them on this machine.
+ * @module-tag slow
+ */
 import { existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

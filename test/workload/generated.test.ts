@@ -1,4 +1,7 @@
-/** Checks the oracle with a model of etcd: it accepts the model's histories, and detects every mutation of them. */
+/**
+ * Checks the oracle with a model of etcd: it accepts the model's histories, and detects every mutation of them.
+ * @module-tag slow
+ */
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { law } from "../properties/law.ts";

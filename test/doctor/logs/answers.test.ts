@@ -1,4 +1,7 @@
-/** What doctor answers to logs alone. */
+/**
+ * What doctor answers to logs alone.
+ * @module-tag slow
+ */
 import { describe, expect, test } from "vitest";
 import { answerTo, jsonLine as line } from "./reading.ts";
 

@@ -1,4 +1,7 @@
-/** Long and damaged logs give a result of bounded size that loses no count. */
+/**
+ * Long and damaged logs give a result of bounded size that loses no count.
+ * @module-tag slow
+ */
 import { gzipSync } from "node:zlib";
 import * as fc from "fast-check";
 import { expect, test } from "vitest";

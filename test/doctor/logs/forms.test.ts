@@ -1,4 +1,7 @@
-/** A real member's log gives the same story in every form in which people have it. */
+/**
+ * A real member's log gives the same story in every form in which people have it.
+ * @module-tag slow
+ */
 import { tmpdir } from "node:os";
 import { gzipSync } from "node:zlib";
 import { describe, expect, test } from "vitest";

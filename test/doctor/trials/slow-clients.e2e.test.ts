@@ -1,4 +1,7 @@
-/** Clients that make a sound member slow, or will. */
+/**
+ * Clients that make a sound member slow, or will.
+ * @module-tag alone
+ */
 import { execFileSync } from "node:child_process";
 import { setTimeout as sleep } from "node:timers/promises";
 import { until } from "../../lab/execute.ts";

@@ -1,4 +1,7 @@
-/** Members that wait for a paused peer, or for the network. */
+/**
+ * Members that wait for a paused peer, or for the network.
+ * @module-tag alone
+ */
 import { setTimeout as sleep } from "node:timers/promises";
 import { until } from "../../lab/execute.ts";
 import { runTrials } from "./run-trials.ts";

@@ -1,4 +1,7 @@
-/** Whatever quorate's own writer makes, each of its readers reads. etcd keeps such pages after a restore. */
+/**
+ * Whatever quorate's own writer makes, each of its readers reads. etcd keeps such pages after a restore.
+ * @module-tag slow
+ */
 import { randomUUID } from "node:crypto";
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";

@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import { createServer, type Socket } from "node:net";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import type { CallOptions } from "../../../src/adapters/etcd/transport/call.ts";

@@ -1,4 +1,7 @@
-/** Every change of the scenarios, with listed clients of each kind. */
+/**
+ * Every change of the scenarios, with listed clients of each kind.
+ * @module-tag slow
+ */
 import { describe, expect, test } from "vitest";
 import { parse } from "yaml";
 import { ClientsWorld } from "../../fake/clients/clients-world.ts";

@@ -1,4 +1,7 @@
-/** Listed clients on the layouts that their owners choose: on a member's host, with own flags, with dependencies. */
+/**
+ * Listed clients on the layouts that their owners choose: on a member's host, with own flags, with dependencies.
+ * @module-tag slow
+ */
 import { describe, expect, test } from "vitest";
 import { parse } from "yaml";
 import { clientProblemsNow } from "../../../src/engine/plan/clients/client-problems.ts";

@@ -1,4 +1,7 @@
-/** What `up` does when a listed client cannot simply follow. */
+/**
+ * What `up` does when a listed client cannot simply follow.
+ * @module-tag slow
+ */
 import { describe, expect, test } from "vitest";
 import { parse } from "yaml";
 import { ClientsWorld, withClients } from "../../fake/clients/clients-world.ts";

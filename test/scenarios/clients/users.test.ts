@@ -1,4 +1,7 @@
-/** Listed clients get users with the least rights, and no key that opens more than they need. */
+/**
+ * Listed clients get users with the least rights, and no key that opens more than they need.
+ * @module-tag slow
+ */
 import { describe, expect, test } from "vitest";
 import type { AuthSpec } from "../../../src/cluster-file/auth-spec.ts";
 import type { Spec } from "../../../src/cluster-file/spec.ts";

@@ -1,4 +1,7 @@
-/** quorate is killed at every step boundary of a run on nodes of kubeadm, and the same command is run again. */
+/**
+ * quorate is killed at every step boundary of a run on nodes of kubeadm, and the same command is run again.
+ * @module-tag slow
+ */
 import { describe, expect, it } from "vitest";
 import { attempt, type Attempt, type AttemptOptions } from "../../fake/attempt.ts";
 import { adoptedNodes, type KubeadmWorld } from "../../fake/kubeadm/kubeadm-world.ts";

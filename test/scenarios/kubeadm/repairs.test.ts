@@ -1,4 +1,7 @@
-/** `restore`, `rebuild` and `recover` on nodes of kubeadm. */
+/**
+ * `restore`, `rebuild` and `recover` on nodes of kubeadm.
+ * @module-tag slow
+ */
 import { describe, expect, it } from "vitest";
 import { gatherEvidence } from "../../../src/engine/diagnosis/evidence/gather.ts";
 import { attempt } from "../../fake/attempt.ts";

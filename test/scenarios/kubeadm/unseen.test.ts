@@ -1,4 +1,7 @@
-/** These repairs run where quorate reaches the client API, but neither the metrics nor the peer ports. */
+/**
+ * These repairs run where quorate reaches the client API, but neither the metrics nor the peer ports.
+ * @module-tag slow
+ */
 import { expect, it } from "vitest";
 import { EtcdError, type Cluster, type Member } from "../../../src/adapters/etcd/cluster.ts";
 import { planRecovery } from "../../../src/jobs/recover/plan-recovery.ts";

@@ -1,4 +1,7 @@
-/** `up`, `restart`, `drill`, `stop` and `destroy` on nodes of kubeadm. */
+/**
+ * `up`, `restart`, `drill`, `stop` and `destroy` on nodes of kubeadm.
+ * @module-tag slow
+ */
 import { describe, expect, it } from "vitest";
 import { attempt } from "../../fake/attempt.ts";
 import { adoptedNodes, kubeadmSpec, KubeadmWorld } from "../../fake/kubeadm/kubeadm-world.ts";

@@ -1,4 +1,7 @@
-/** Nodes of kubeadm that serve, and whose data is not what it seems. */
+/**
+ * Nodes of kubeadm that serve, and whose data is not what it seems.
+ * @module-tag slow
+ */
 import { describe, expect, it } from "vitest";
 import { clusterIdOf } from "../../../src/adapters/etcd/identity.ts";
 import { markerPath } from "../../../src/adapters/host/host.ts";

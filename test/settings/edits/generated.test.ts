@@ -1,4 +1,7 @@
-/** The generator's mistakes, without a lab. `npm run test:mistakes` lets real etcd judge the same. */
+/**
+ * The generator's mistakes, without a lab. `npm run test:mistakes` lets real etcd judge the same.
+ * @module-tag slow
+ */
 import { expect, it } from "vitest";
 import { nextStartAfter } from "../../../src/engine/observe/settings/edits/next-start.ts";
 import type { Trial } from "../../../src/engine/observe/settings/edits/trial.ts";

@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import { describe, expect, it } from "vitest";
 import { tryEdits } from "../../../src/engine/observe/settings/edits/try-edits.ts";
 import type { Trial } from "../../../src/engine/observe/settings/edits/trial.ts";
