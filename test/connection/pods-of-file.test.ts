@@ -1,6 +1,7 @@
 /**
  * Advice for pods that a connection file names.
  * @module-tag mocks
+ * @module-tag slow
  */
 import { expect, test, vi } from "vitest";
 import type { Connection } from "../../src/cluster-file/connection.ts";

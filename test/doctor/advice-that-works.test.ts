@@ -1,4 +1,7 @@
-/** What doctor and status say while a change is pending or unfinished, and whether their commands are accepted then. */
+/**
+ * What doctor and status say while a change is pending or unfinished, and whether their commands are accepted then.
+ * @module-tag slow
+ */
 import { describe, expect, it } from "vitest";
 import { QuorateError } from "../../src/base/errors/errors.ts";
 import type { MemberSpec, Spec } from "../../src/cluster-file/spec.ts";

@@ -1,6 +1,7 @@
 /**
  * doctor does not wait for a member's status first, and then for its certificates.
  * @module-tag mocks
+ * @module-tag slow
  */
 import { afterEach, expect, test, vi } from "vitest";
 import { EtcdError } from "../../src/adapters/etcd/cluster.ts";

@@ -1,4 +1,7 @@
-/** JSON and YAML of others may be nested more deeply than the stack allows. */
+/**
+ * JSON and YAML of others may be nested more deeply than the stack allows.
+ * @module-tag slow
+ */
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

@@ -1,4 +1,7 @@
-/** doctor and the clients that a cluster file lists, on the fake world. */
+/**
+ * doctor and the clients that a cluster file lists, on the fake world.
+ * @module-tag slow
+ */
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test } from "vitest";

@@ -1,4 +1,7 @@
-/** Damage to the structure of a database is never read as fewer or other keys. */
+/**
+ * Damage to the structure of a database is never read as fewer or other keys.
+ * @module-tag slow
+ */
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

@@ -1,4 +1,7 @@
-/** Counts the bytes that cross between a real shell and this process, with a link that is said to be slow or fast. */
+/**
+ * Counts the bytes that cross between a real shell and this process, with a link that is said to be slow or fast.
+ * @module-tag slow
+ */
 import { execFileSync, spawn } from "node:child_process";
 import { createHash, randomBytes } from "node:crypto";
 import { existsSync, mkdtempSync, readdirSync, readFileSync, realpathSync, rmSync, writeFileSync } from "node:fs";

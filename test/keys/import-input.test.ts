@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import { gzipSync } from "node:zlib";
 import { expect, it } from "vitest";
 import { exportLines } from "../../src/data/keys/export-lines.ts";

@@ -1,6 +1,7 @@
 /**
  * The real loops on fake timers: when the monitor examines a cluster for Fix.
  * @module-tag mocks
+ * @module-tag slow
  */
 import { afterEach, expect, test, vi } from "vitest";
 import * as doctor from "../../src/jobs/doctor/doctor.ts";

@@ -1,4 +1,7 @@
-/** Certificates on which OpenSSL and Go disagree. quorate must judge them as etcd does, and so as Go. */
+/**
+ * Certificates on which OpenSSL and Go disagree. quorate must judge them as etcd does, and so as Go.
+ * @module-tag slow
+ */
 import { X509Certificate } from "node:crypto";
 import { once } from "node:events";
 import { readFileSync } from "node:fs";

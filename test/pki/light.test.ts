@@ -1,6 +1,7 @@
 /**
  * A run that issues nothing must not spend time on loading the X.509 library.
  * @module-tag mocks
+ * @module-tag slow
  */
 import { readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";

@@ -1,4 +1,7 @@
-/** What quorate writes into a work tree, as git sees it. */
+/**
+ * What quorate writes into a work tree, as git sees it.
+ * @module-tag slow
+ */
 import { execFileSync } from "node:child_process";
 import { existsSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";

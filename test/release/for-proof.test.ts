@@ -1,4 +1,7 @@
-/** The etcd for a test restore on macOS. */
+/**
+ * The etcd for a test restore on macOS.
+ * @module-tag slow
+ */
 import { execFileSync } from "node:child_process";
 import { chmodSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";

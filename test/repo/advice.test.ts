@@ -1,4 +1,7 @@
-/** Users may paste commands from messages into a shell, so paths and names in them must be quoted. */
+/**
+ * Users may paste commands from messages into a shell, so paths and names in them must be quoted.
+ * @module-tag slow
+ */
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { verbs } from "../../src/cli/verbs.ts";

@@ -1,4 +1,7 @@
-/** The parser accepts every command that a page, an alert or a message names. Nothing is run. */
+/**
+ * The parser accepts every command that a page, an alert or a message names. Nothing is run.
+ * @module-tag slow
+ */
 import { readFileSync } from "node:fs";
 import { CommanderError } from "commander";
 import { describe, expect, test } from "vitest";

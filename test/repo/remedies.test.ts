@@ -1,6 +1,7 @@
 /**
  * Advice that names a command, or repeats the run, is a remedy. So the command gets the flags that name the cluster, and
  * engine/apply/rest-of-repair.ts can trust a sentence that has no remedies.
+ * @module-tag slow
  */
 import { readFileSync } from "node:fs";
 import ts from "typescript";

@@ -1,4 +1,7 @@
-/** Hosts whose unit and data belong to another cluster, which a second cluster file must not damage. */
+/**
+ * Hosts whose unit and data belong to another cluster, which a second cluster file must not damage.
+ * @module-tag slow
+ */
 import { describe, expect, it } from "vitest";
 import type { Spec } from "../../src/cluster-file/spec.ts";
 import { attempt, type Attempt } from "../fake/attempt.ts";

@@ -1,6 +1,7 @@
 /**
  * What the steps of a recovery send, and what their checks refuse.
  * @module-tag mocks
+ * @module-tag slow
  */
 import { afterEach, expect, it, vi } from "vitest";
 import { memberNamed } from "../../src/cluster-file/spec.ts";

@@ -1,4 +1,7 @@
-/** Which CA signs for the members while a change of the CA waits for a client, in the fake world. */
+/**
+ * Which CA signs for the members while a change of the CA waits for a client, in the fake world.
+ * @module-tag slow
+ */
 import { describe, expect, it } from "vitest";
 import { attempt, factsNow } from "../fake/attempt.ts";
 import { FakeWorld } from "../fake/fake-world.ts";

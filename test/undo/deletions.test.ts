@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import { describe, expect, it } from "vitest";
 import { compare, op } from "../../src/adapters/etcd/keys/txn.ts";
 import { decodeObject } from "../../src/data/kubernetes/decode/decode-object.ts";

@@ -1,4 +1,7 @@
-/** Every message with which etcd 3.4 to 3.7 exits has a cause, or is quoted with what explains it. */
+/**
+ * Every message with which etcd 3.4 to 3.7 exits has a cause, or is quoted with what explains it.
+ * @module-tag slow
+ */
 import { expect, test } from "vitest";
 import { flagsOf } from "../../../src/cluster-file/flags/lines.ts";
 import type { Finding } from "../../../src/engine/diagnosis/finding.ts";
