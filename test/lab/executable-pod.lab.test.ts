@@ -101,7 +101,8 @@ async function buildImage(image: string): Promise<void> {
     tar -c /usr/local/bin/etcd /usr/local/bin/etcd?tl | docker import - etcd-programs
     docker build -f Containerfile --build-arg ETCD_IMAGE=etcd-programs --build-arg BASE_IMAGE=base \
       --build-arg ARCH=${process.arch} -t ${image} .
-    docker save ${image} | ctr --namespace k8s.io images import --no-unpack -`;
+    docker save ${image} | ctr --namespace k8s.io images import --no-unpack -
+    cp quorate-*.libatomic.so.1 libatomic.so.1`;
   await host.must(script, { timeout: 300_000 });
 }
 
