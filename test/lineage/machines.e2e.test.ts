@@ -1,58 +1,34 @@
 /** The machine that takes backups is replaced: its file and the location stay, and its records are gone. */
-import { execFile } from "node:child_process";
-import { renameSync, rmSync } from "node:fs";
-import { promisify } from "node:util";
-import { beforeAll, expect, onTestFinished, test } from "vitest";
-import { Desk, endpointOf } from "../backup/desk.ts";
-import { quickMain } from "../releases/bundle-release.ts";
-import { buildReleases, releases } from "../releases/releases.ts";
-import { realEtcd } from "../support/real-etcd.ts";
+import { renameSync } from "node:fs";
+import { expect, test } from "vitest";
+import { open } from "../releases/opened.ts";
+import { releases } from "../releases/releases.ts";
+import { clientPort } from "../releases/workspace.ts";
 
-const version = "3.5.30";
-/** The last one that began again at 1 with a new key. */
+/** The last one that began again at 1 with a new key. `lineage` in releases/store/locations.ts has made the stages. */
 const release = releases.find(({ name }) => name === "5bd26f2")!;
-beforeAll(() => buildReleases());
 
-async function site() {
-  const etcd = await realEtcd({ version, tls: false });
-  onTestFinished(() => etcd.remove());
-  const desk = new Desk(version);
-  const configure = (more: object = {}) =>
-    desk.write("cluster.yaml", {
-      endpoints: [endpointOf(etcd)],
-      backup: { to: ["./vault"], verify: false, keep: { last: 2 }, ...more },
-    });
-  configure();
+async function site(stage: string) {
+  const desk = await open<{ lastWithData: string }>(release, "lineage", stage);
+  const file = desk.parsed<{ backup: object }>("cluster.yaml");
+  const etcdctl = (...args: readonly string[]) =>
+    desk.etcdctlAt(["--endpoints", `127.0.0.1:${clientPort(0)}`], ...args);
   return {
     desk,
-    etcd,
-    put: (value: string) => etcd.etcdctl("put", "/a", value),
+    etcdctl,
+    put: (value: string) => etcdctl("put", "/a", value),
     latest: (code = 0) => desk.ends(code, "keys", "get", "--from", "latest", "/a"),
-    numbers: () => desk.stored().map((name) => Number.parseInt(name, 10)),
+    numbers: () => desk.backupsIn().map((name) => Number.parseInt(name, 10)),
     replaceMachine: () => renameSync(desk.at(".quorate"), desk.at("old")),
-    trustOldKey: (more: object = {}) => configure({ trust: ["old/etcd/signing/key.pub"], ...more }),
-    async backUpByRelease(...values: readonly string[]) {
-      for (const value of values) {
-        await etcd.etcdctl("put", "/a", value);
-        await promisify(execFile)(process.execPath, [quickMain(release.folder), "backup"], {
-          cwd: desk.folder,
-          env: desk.env,
-        });
-      }
-    },
-    async empty() {
-      const member = etcd.members[0]!;
-      await member.kill();
-      rmSync(member.dataDir, { recursive: true });
-      member.start();
-      await etcd.ready();
+    trustOldKey(more: object = {}) {
+      const backup = { ...file.backup, trust: ["old/etcd/signing/key.pub"], ...more };
+      desk.write("cluster.yaml", JSON.stringify({ ...file, backup }));
     },
   };
 }
 
 test("a new machine warns of the unknown key, numbers above its backups, and prunes them once it trusts it", async () => {
-  const { desk, put, latest, numbers, replaceMachine, trustOldKey, backUpByRelease } = await site();
-  await backUpByRelease("first", "second");
+  const { desk, put, latest, numbers, replaceMachine, trustOldKey } = await site("two-backups");
   replaceMachine();
   await put("third");
   expect(await desk.ends(0, "backup")).toMatch(
@@ -66,10 +42,9 @@ test("a new machine warns of the unknown key, numbers above its backups, and pru
 });
 
 test("a new machine notices that the cluster is empty, before it trusts the old key", async () => {
-  const { desk, latest, replaceMachine, trustOldKey, backUpByRelease, empty } = await site();
-  await backUpByRelease("precious");
+  const { desk, latest, replaceMachine, trustOldKey } = await site("one-backup");
   replaceMachine();
-  await empty();
+  await desk.emptyPlainEtcd();
   expect(await desk.ends(3, "backup")).toContain("does not continue backup 0001-");
   expect(await latest(1)).toContain("E_BACKUP_SIGNATURE");
   trustOldKey();
@@ -77,10 +52,7 @@ test("a new machine notices that the cluster is empty, before it trusts the old 
 });
 
 test("two series of a release are read in their true order, also by the archive", async () => {
-  const { desk, latest, numbers, replaceMachine, trustOldKey, backUpByRelease } = await site();
-  await backUpByRelease("first", "second", "third");
-  replaceMachine();
-  await backUpByRelease("newest");
+  const { desk, latest, numbers, trustOldKey } = await site("two-series");
   trustOldKey();
   expect(await latest()).toContain("newest");
   await desk.ends(0, "backup", "prune");
@@ -91,13 +63,8 @@ test("two series of a release are read in their true order, also by the archive"
 });
 
 test("a break between two series keeps both, and is reported until the operator accepts it", async () => {
-  const { desk, put, latest, numbers, replaceMachine, trustOldKey, backUpByRelease, empty } = await site();
-  for (let round = 0; round < 10; round += 1) await put("earlier");
-  await backUpByRelease("first", "precious");
-  const [, lastWithData = ""] = desk.stored();
-  replaceMachine();
-  await empty();
-  await backUpByRelease("new", "new", "new");
+  const { desk, latest, numbers, trustOldKey } = await site("long-break");
+  const { lastWithData } = desk.facts;
   trustOldKey();
   expect(await desk.ends(3, "backup")).toContain(`does not continue backup ${lastWithData}`);
   expect(numbers()).toEqual([1, 2, 2, 3, 4]);
@@ -109,21 +76,23 @@ test("a break between two series keeps both, and is reported until the operator 
   await desk.ends(0, "backup", "--accept-break");
   expect(await latest()).toContain("new");
   expect(numbers()).toEqual([2, 4, 5]);
-  expect(desk.stored()).toContain(lastWithData);
+  expect(desk.backupsIn()).toContain(lastWithData);
 });
 
 test(
   "neither an undo nor the history of a key takes values from before the cluster was emptied",
   { tags: ["promise/undelete"] },
   async () => {
-    const { desk, etcd, put, empty } = await site();
+    const { desk, etcdctl, put } = await site("one-backup");
+    for (const path of ["vault", ".quorate"]) desk.remove(path);
+    await desk.emptyPlainEtcd();
     await put("of the old life");
     await desk.ends(0, "archive", "--once");
-    await etcd.etcdctl("del", "/a");
+    await etcdctl("del", "/a");
     await desk.ends(0, "archive", "--once", "--interval", "0.05");
-    await empty();
-    for (let round = 0; round < 5; round += 1) await etcd.etcdctl("put", "/b", "new");
-    await etcd.etcdctl("compact", "--physical", "6");
+    await desk.emptyPlainEtcd();
+    for (let round = 0; round < 5; round += 1) await etcdctl("put", "/b", "new");
+    await etcdctl("compact", "--physical", "6");
     await desk.ends(0, "backup", "--accept-break");
     const undo = ["keys", "undelete", "--prefix", "/a", "--yes"];
     expect(await desk.ends(1, ...undo)).toContain("E_NO_DELETION");
@@ -134,11 +103,7 @@ test(
 );
 
 test("such a break counts before the old key is trusted, and is accepted with the public key that shows it", async () => {
-  const { desk, latest, replaceMachine, backUpByRelease, empty } = await site();
-  await backUpByRelease("first", "precious");
-  replaceMachine();
-  await empty();
-  await backUpByRelease("new");
+  const { desk, latest } = await site("short-break");
   expect(await desk.ends(3, "backup")).toContain("does not continue backup 0002-");
   expect(await latest(1)).toMatch(/E_BACKUP_BREAK.*0002-.*not trusted without its --signing-key/);
   await desk.ends(0, "backup", "--accept-break", "--signing-key", "old/etcd/signing/key.pub");

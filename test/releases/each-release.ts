@@ -1,4 +1,4 @@
-/** Runs the tests of `suites` for the last release, or for each one before it. */
+/** Runs the lab's tests in `suites` for the last release, or for each one before it. */
 import { describe } from "vitest";
 import { releases, type Release } from "./releases.ts";
 

@@ -56,3 +56,18 @@ const deprecated: readonly RegExp[] = [
 ];
 
 export const isCurrent = (path: string): boolean => !deprecated.some((pattern) => pattern.test(path));
+
+/** The values of a command's output with `--json`: one document, or one on each line. */
+export const valuesIn = (output: string): unknown[] =>
+  output.startsWith("{\n")
+    ? [JSON.parse(output)]
+    : output
+        .trim()
+        .split("\n")
+        .map((line) => JSON.parse(line));
+
+/** The current keys of a release's output that today's output lacks, or has with another type. */
+export function lostKeys(released: string, today: string): string[] {
+  const keys = new Set(valuePaths(valuesIn(today)));
+  return [...new Set(valuePaths(valuesIn(released)))].filter((key) => isCurrent(key) && !keys.has(key));
+}

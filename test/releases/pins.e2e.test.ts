@@ -1,28 +1,21 @@
 /** What the manual says of pins and the last release that does not know them. */
-import { execFileSync } from "node:child_process";
-import { writeFileSync } from "node:fs";
-import { join } from "node:path";
-import { beforeAll, expect, it } from "vitest";
-import { changePin } from "../../src/jobs/backup/pin-backup.ts";
-import { putBackup, storeWith } from "../backup/stores.ts";
-import { quickMain } from "./bundle-release.ts";
-import { ofRelease } from "./each-release.ts";
-import { buildReleases, releasedCommits } from "./releases.ts";
+import { globSync, readFileSync, statSync } from "node:fs";
+import { expect, it } from "vitest";
+import { open } from "./opened.ts";
+import { releases } from "./releases.ts";
 
-ofRelease("5bd26f2", (release) => {
-  beforeAll(() => buildReleases(releasedCommits.filter((commit) => commit.startsWith(release.name))));
-
-  it("a pinned backup is listed without a problem, and pruned like any other", async () => {
-    const { world, store, vault, folder } = await storeWith();
-    const file = { name: "trial", hosts: "local", members: { a: {}, b: {}, c: {} }, backup: { keep: { last: 1 } } };
-    writeFileSync(join(folder, "cluster.yaml"), JSON.stringify(file));
-    const released = (...args: string[]) =>
-      execFileSync(process.execPath, [quickMain(release.folder), ...args], { cwd: folder, encoding: "utf8" });
-    const pinned = await putBackup(store, 1);
-    await putBackup(store, 2);
-    await changePin(world, pinned, { label: "old" });
-    expect(released("backups")).toContain(pinned);
-    released("backup", "prune");
-    expect(await vault.list(`backups/${pinned}/`)).toEqual([]);
-  });
+it("a pin changes no file of that release's location, and lies in the directory that it prunes", async () => {
+  const desk = await open(
+    releases.find(({ name }) => name === "5bd26f2")!,
+    "lineage",
+    "two-backups",
+  );
+  const files = (): string[] => globSync(desk.at("vault/**")).filter((path) => statSync(path).isFile());
+  const before = new Map(files().map((path) => [path, readFileSync(path)]));
+  const [pinned] = desk.backupsIn();
+  await desk.must("backup", "pin", pinned!, "old");
+  expect(files().filter((path) => !before.has(path))).toEqual([
+    expect.stringMatching(`/backups/${pinned}/pin-\\d+\\.jsonl$`),
+  ]);
+  for (const [path, content] of before) expect(readFileSync(path), path).toEqual(content);
 });
