@@ -1,5 +1,5 @@
 /**
- * Judges the recorded evidence of every trial again. `npm run test:doctor -- --record` renews it.
+ * Judges the recorded evidence of every trial again. `npm run test:cases -- doctor --record` renews it.
  * @module-tag slow
  */
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";

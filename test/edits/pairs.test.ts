@@ -10,7 +10,7 @@ import { FakeSite, fileOnHosts, type Answer } from "./fake-site.ts";
 import { isBelow } from "./fields.ts";
 import { hostEdits } from "./host-edits.ts";
 
-/** The fake CA has no keys, names or CRLs, and reads no files. `npm run test:edits` judges these fields. */
+/** The fake CA has no keys, names or CRLs, and reads no files. `npm run test:cases -- edits` judges these fields. */
 const onlyReal = ["algorithm", "ca", "peer-ca", "peer-name", "certificates", "client", "revocation", "sans"].map(
   (key) => `tls.${key}`,
 );

@@ -10,8 +10,7 @@ import { numberOf, type EditSite } from "./site.ts";
 import { startWriter } from "./writer.ts";
 
 export interface Verdict {
-  /** An error is the harness's. */
-  readonly end: Claim["end"] | "error";
+  readonly end: Claim["end"];
   readonly said: readonly string[];
   /** A case passes when there is none. */
   readonly complaints: readonly string[];
@@ -76,9 +75,10 @@ export async function tryEdit(site: EditSite, one: EditCase): Promise<Verdict> {
 
   await addAddresses(site, after);
   site.write(after);
-  const stopWriter = startWriter(site, [before, after]);
+  const writer = startWriter(site, [before, after]);
   const ended = await site.quorate("up", "--yes", "--json");
-  const { acknowledged, mostFailuresInARow } = await stopWriter();
+  await writer.stop();
+  const [{ acknowledged }, mostFailuresInARow] = [writer, writer.takeFailures()];
   site.note(`acknowledged writes: ${acknowledged.length}`);
 
   const claim = claimOf(ended);

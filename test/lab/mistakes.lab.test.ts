@@ -1,26 +1,10 @@
 /** Mistakes in the settings of other people's units. The operator does what doctor prints, and etcdctl judges. */
-import { readFileSync, rmSync } from "node:fs";
-import { join } from "node:path";
-import { afterAll, beforeAll, expect, test } from "vitest";
-import { copyBuild } from "../repairs/copy-build.ts";
-import { Clusters } from "../repairs/mistakes/cluster.ts";
-import { caseNamed } from "../repairs/mistakes/generate.ts";
-import { afterOneRound, runCase } from "../repairs/mistakes/run-case.ts";
-import { Transcript } from "../repairs/transcript.ts";
-import { project } from "./folders.ts";
+import { expect, test } from "vitest";
+import { passing } from "../cases/fixed-cases.ts";
+import { mistakes } from "../cases/kinds/mistakes.ts";
+import { afterOneRound } from "../repairs/mistakes/run-case.ts";
 
-let build: string;
-let clusters: Clusters;
-
-beforeAll(async () => {
-  build = await copyBuild(project);
-  clusters = new Clusters(build);
-});
-
-afterAll(async () => {
-  await clusters?.destroy();
-  rmSync(build, { recursive: true, force: true });
-});
+const pass = passing(mistakes);
 
 test.each([
   ["CentOS's unit on etcd 3.5, with doctor on its host", "A17"],
@@ -29,7 +13,5 @@ test.each([
   ["a flag of an older version, which hides a slip in the data directory", "both"],
   ["a size with a unit, in the variables of a container that a unit runs", "container"],
 ])("one round of edits mends %s", async (_title, id) => {
-  const transcript = new Transcript(join(project, ".cache", "mistakes", "fixed", id));
-  const { acts } = await runCase(clusters, caseNamed(id), transcript);
-  expect(acts, readFileSync(transcript.path, "utf8")).toEqual([id, afterOneRound]);
+  expect(await pass(id)).toMatchObject({ acts: [id], labels: [afterOneRound] });
 });

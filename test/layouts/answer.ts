@@ -2,7 +2,7 @@
 import { once } from "node:events";
 import { createInterface } from "node:readline";
 import { text } from "node:stream/consumers";
-import type { Transcript } from "../repairs/transcript.ts";
+import type { Transcript } from "../cases/transcript.ts";
 import type { Site } from "./site.ts";
 
 export interface Problem {

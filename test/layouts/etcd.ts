@@ -1,7 +1,7 @@
 /** etcdctl, with the credentials that `quorate export etcdctl` prints. */
 import { join } from "node:path";
 import type { Ended } from "../lab/execute.ts";
-import type { Transcript } from "../repairs/transcript.ts";
+import type { Transcript } from "../cases/transcript.ts";
 import { etcdFolder } from "../support/etcd-binaries.ts";
 import { runQuorate } from "./answer.ts";
 import { etcdVersion, type Site } from "./site.ts";

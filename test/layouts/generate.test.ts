@@ -1,7 +1,8 @@
 import { expect, test } from "vitest";
+import { layouts as kind } from "../cases/kinds/layouts.ts";
+import { optionsOf } from "../cases/options.ts";
 import { caseNamed, drawnCase, plainLayout } from "./generate.ts";
 import { apiServerForms, flannelForms, localEndpoints, operations, remoteEndpoints } from "./layout.ts";
-import { optionsOf } from "./options.ts";
 import { apiServerDefinition, flannelDefinition } from "./owners-files.ts";
 
 const seeds = (from: number, count: number): number[] => Array.from({ length: count }, (_, at) => from + at);
@@ -41,10 +42,10 @@ test("flannel's own prefix is named nowhere, and another one is", () => {
 });
 
 test("the options choose seeds and fixed cases", () => {
-  expect(optionsOf(["--from", "7", "--cases", "2"]).cases).toEqual([drawnCase(7), drawnCase(8)]);
-  expect(optionsOf(["--only", "B2,7", "--every-operation"]).cases).toMatchObject([
+  expect(optionsOf(kind, ["--from", "7", "--cases", "2"]).cases).toEqual([drawnCase(7), drawnCase(8)]);
+  expect(optionsOf(kind, ["--only", "B2,7", "--every-operation"]).cases).toMatchObject([
     { id: "B2", operations },
     { id: "7", operations },
   ]);
-  expect(() => optionsOf(["--only", "B9"])).toThrow('"B9" is no seed');
+  expect(() => optionsOf(kind, ["--only", "B9"])).toThrow('"B9" is no seed');
 });

@@ -1,13 +1,11 @@
 /** Judges by kubectl, flannel's log, systemd and Docker. It knows nothing of how quorate works. */
 import { existsSync, readFileSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
+import { Complaint } from "../cases/kind.ts";
 import type { LabHost } from "../lab/host.ts";
 import type { Etcd } from "./etcd.ts";
 import type { Kubernetes, Round } from "./kubernetes.ts";
 import type { Client, Site } from "./site.ts";
-
-/** What quorate has done wrong. Any other error is the generator's. */
-export class Complaint extends Error {}
 
 /** For each unit or container, a value that changes with each start. */
 export type Starts = Readonly<Record<string, string>>;

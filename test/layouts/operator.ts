@@ -1,13 +1,14 @@
 /** An operator who makes exactly the printed edits, and runs exactly the advised commands. */
 import { lstatSync, rmSync } from "node:fs";
 import { join } from "node:path";
+import { Complaint } from "../cases/kind.ts";
 import { argumentsIn, commandOf } from "../harness/advice/commands.ts";
 import { withYes } from "../harness/advice/consent.ts";
-import type { Transcript } from "../repairs/transcript.ts";
+import type { Transcript } from "../cases/transcript.ts";
 import { clientProblems, problemsOf, runQuorate, standstillSeconds } from "./answer.ts";
 import type { Answer, Problem } from "./answer.ts";
 import { editOf, fromFirstForms, WrongEdit } from "./edits.ts";
-import { changedIn, Complaint, type Judge } from "./judge.ts";
+import { changedIn, type Judge } from "./judge.ts";
 import type { Client, Site } from "./site.ts";
 
 /** A new CA takes most: each of its phases may need an edit. */

@@ -1,10 +1,10 @@
 /** One case on its site, from the first start to the verdict. */
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
-import type { Verdict } from "../lab/generator.ts";
-import type { Transcript } from "../repairs/transcript.ts";
+import { Complaint, type Verdict } from "../cases/kind.ts";
+import type { Transcript } from "../cases/transcript.ts";
 import { Etcd } from "./etcd.ts";
-import { changedIn, Complaint, Judge } from "./judge.ts";
+import { changedIn, Judge } from "./judge.ts";
 import { describeCase, type LayoutCase, type Operation } from "./layout.ts";
 import { Operator } from "./operator.ts";
 import { setUp } from "./set-up.ts";

@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { must } from "../lab/execute.ts";
 import { busyboxImage, imageLoader } from "../lab/images.ts";
-import type { Transcript } from "../repairs/transcript.ts";
+import type { Transcript } from "../cases/transcript.ts";
 import { testAuthority } from "../support/test-certificates.ts";
 import { runQuorate } from "./answer.ts";
 import type { Etcd } from "./etcd.ts";

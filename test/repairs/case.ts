@@ -1,4 +1,4 @@
-/** A case of `npm run test:repairs` is one value for each trait, as plain JSON. */
+/** A case of `npm run test:cases -- repairs` is one value for each trait, as plain JSON. */
 import { minorVersions } from "../support/etcd-binaries.ts";
 import { circumstances, fitsCircumstances } from "./circumstances.ts";
 import { fitsQuirk, quirks } from "./quirks.ts";

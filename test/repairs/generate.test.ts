@@ -2,7 +2,7 @@ import { createHash } from "node:crypto";
 import { expect, test } from "vitest";
 import { hasUsers, placeOf, victimsOf } from "./case.ts";
 import {
-  casesNamed,
+  caseNamed,
   drawnCase,
   firstSeedWithUsers,
   matrix,
@@ -39,7 +39,7 @@ test.each([1, 102])("forty seeds from %i on have ten cases in pods", (from) => {
 
 test("the ID of a drawn case repeats it", () => {
   const drawn = [drawnCase(7), drawnCase(7, "pods")];
-  expect(casesNamed(drawn.map(({ id }) => id))).toEqual(drawn);
+  expect(drawn.map(({ id }) => caseNamed(id))).toEqual(drawn);
 });
 
 test("a quirk is drawn for about half of the cases", () => {

@@ -138,18 +138,15 @@ const largeCase: RepairCase = {
   megabytes: 500,
 };
 
-/** @throws Error when no case has one of the IDs */
-export function casesNamed(ids: readonly string[]): RepairCase[] {
-  let known: readonly RepairCase[] | undefined;
-  return ids.map((id) => {
-    const [, prefix, seed] = /^([a-z]+)-(\d+)$/.exec(id) ?? [];
-    const place = places.find((name) => name === prefix);
-    if (place !== undefined) return drawnCase(Number(seed), place);
-    known ??= [largeCase, ...matrix()];
-    const found = known.find((one) => one.id === id);
-    if (found === undefined) throw new Error(`no case has the ID "${id}"; --list prints IDs`);
-    return found;
-  });
+/** @throws Error when no case has the ID */
+export function caseNamed(id: string): RepairCase {
+  const [, prefix, seed] = /^([a-z]+)-(\d+)$/.exec(id) ?? [];
+  const place = places.find((name) => name === prefix);
+  if (place !== undefined) return drawnCase(Number(seed), place);
+  if (id === "plain") return { id, ...plainTraits };
+  const found = [largeCase, ...matrix()].find((one) => one.id === id);
+  if (found === undefined) throw new Error(`no case has the ID "${id}"; --list prints IDs`);
+  return found;
 }
 
 /** @param assignments such as `fault=wal,members=5` @throws Error for an unknown value or an impossible case */

@@ -8,7 +8,7 @@ import type { Traits } from "./case.ts";
 import { plainTraits } from "./generate.ts";
 import { bundleName, Operator } from "./operator.ts";
 import type { Shell } from "./site.ts";
-import { Transcript } from "./transcript.ts";
+import { Transcript } from "../cases/transcript.ts";
 
 const directory = mkdtempSync(join(tmpdir(), "quorate-operator-"));
 afterAll(() => rmSync(directory, { recursive: true }));

@@ -9,7 +9,7 @@ import { placeOf, quorumOf, survivorsOf, victimsOf, type RepairCase } from "./ca
 import type { Complaint } from "./judge.ts";
 import { rootPassword } from "./settings.ts";
 import type { Shell } from "./site.ts";
-import type { Transcript } from "./transcript.ts";
+import type { Transcript } from "../cases/transcript.ts";
 
 /** A case's directory has the evidence of the last examination under this name. */
 export const bundleName = "bundle.json";

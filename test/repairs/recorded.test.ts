@@ -1,5 +1,5 @@
 /**
- * Judges the evidence of every recorded case again. `npm run test:repairs -- --record` stores it.
+ * Judges the evidence of every recorded case again. `npm run test:cases -- repairs --record` stores it.
  * @module-tag slow
  */
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";

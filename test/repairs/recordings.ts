@@ -2,11 +2,11 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { brotliCompressSync, brotliDecompressSync } from "node:zlib";
+import type { Result } from "../cases/kind.ts";
 import { withoutMachine } from "../doctor/trials/without-machine.ts";
 import { labFolder, project } from "../lab/folders.ts";
 import type { RepairCase } from "./case.ts";
 import { bundleName } from "./operator.ts";
-import type { Result } from "./results.ts";
 
 export interface Recording {
   readonly case: RepairCase;
@@ -22,8 +22,10 @@ export const readRecordings = (): Recording[] =>
   );
 
 /** It replaces earlier recordings of the same cases. @returns how many it has stored */
-export function recordRepaired(results: readonly Result[]): number {
-  const repaired = results.filter((one) => one.outcome === "passed" && existsSync(join(one.directory, bundleName)));
+export function recordRepaired(results: readonly Result<RepairCase>[]): number {
+  const repaired = results.filter(
+    (one) => one.labels?.includes("repaired") && existsSync(join(one.directory, bundleName)),
+  );
   mkdirSync(directory, { recursive: true });
   for (const result of repaired) {
     const text = readFileSync(join(result.directory, bundleName), "utf8").replaceAll(labFolder, "/lab");

@@ -1,6 +1,7 @@
 /** One case on its site, from the first start to the verdict. */
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
+import type { Verdict } from "../cases/kind.ts";
 import { buildCluster } from "./build-cluster.ts";
 import type { RepairCase } from "./case.ts";
 import { judgeMembers, judgePeerUrls, judgeRepair, type Complaint } from "./judge.ts";
@@ -8,22 +9,17 @@ import { judgeNotes } from "./notes.ts";
 import { Operator } from "./operator.ts";
 import type { Site } from "./site.ts";
 import { stageFault } from "./stage-fault.ts";
-import type { Transcript } from "./transcript.ts";
+import type { Transcript } from "../cases/transcript.ts";
 import { Writer } from "./writer.ts";
 import { mustKeepLateWrites, writeAfterBackup, writeBeforeBackup } from "./writes.ts";
 
-export interface Verdict {
-  /**
-   * A `healed` cluster needed no command. In a `foreseen` case, a script has stopped the repair, as the rehearsal warned.
-   * An `error` is the generator's, and says nothing about quorate.
-   */
-  readonly outcome: "passed" | "healed" | "foreseen" | "failed" | "error";
-  readonly rehearsal?: Operator["rehearsal"];
+interface Ending {
+  /** healed: it needed no command. foreseen: a script has stopped the repair, as the rehearsal warned. */
+  readonly end: "repaired" | "healed" | "foreseen" | "failed" | "error";
   readonly complaint?: Complaint;
 }
 
 export interface CaseReport extends Verdict {
-  readonly acts: readonly string[];
   readonly isLabSpoiled: boolean;
 }
 
@@ -31,16 +27,24 @@ export async function runCase(site: Site, one: RepairCase, transcript: Transcrip
   const operator = new Operator(site.shell, one, transcript);
   transcript.note(JSON.stringify(one));
   const writer = new Writer(site, one);
-  const verdict = await tryRepair(site, one, operator, writer, transcript).catch((error: unknown): Verdict => {
-    transcript.note((error as Error).stack ?? String(error));
-    return { outcome: "error", complaint: String(error).split("\n")[0] };
-  });
+  const { end, complaint } = await tryRepair(site, one, operator, writer, transcript).catch(
+    (error: unknown): Ending => {
+      transcript.note((error as Error).stack ?? String(error));
+      return { end: "error", complaint: String(error).split("\n")[0] };
+    },
+  );
   await writer.stop();
-  if (verdict.outcome === "failed") await operator.readText();
-  transcript.note(`${verdict.outcome} ${verdict.complaint ?? ""}`);
+  if (end === "failed") await operator.readText();
+  transcript.note(`${end} ${complaint ?? ""}`);
   for (const member of site.members)
     writeFileSync(join(transcript.directory, `${member}.log`), await site.logOf(member).catch(String));
-  return { ...verdict, rehearsal: operator.rehearsal, acts: operator.acts, isLabSpoiled: operator.hasKilledCommand };
+  const { rehearsal, acts, hasKilledCommand } = operator;
+  const outcome = end === "failed" || end === "error" ? end : "passed";
+  const labels = [
+    ...(outcome === "passed" ? [end] : []),
+    ...(rehearsal ? [`rehearsal: ${rehearsal}, then ${end}`] : []),
+  ];
+  return { outcome, complaint, acts, labels, isLabSpoiled: hasKilledCommand };
 }
 
 async function tryRepair(
@@ -49,14 +53,14 @@ async function tryRepair(
   operator: Operator,
   writer: Writer,
   transcript: Transcript,
-): Promise<Verdict> {
+): Promise<Ending> {
   await buildCluster(site, one);
   const backedUp = await writeBeforeBackup(site, one);
   const ofBackup = await operator.backUp();
   if (one.skipsRehearsal !== true) await operator.rehearse();
   const latest = await writeAfterBackup(site, one, backedUp);
   transcript.note("The fault is staged.");
-  writer.start();
+  writer.begin();
   await stageFault(site, one);
   writer.noteFault();
   const expected = { keys: mustKeepLateWrites(one) ? [latest] : [backedUp, latest], files: await site.ownersFiles() };
@@ -65,15 +69,18 @@ async function tryRepair(
   let ofRepair: Complaint;
   if (mayHeal && (await isWhole())) await operator.examine(site.shell.target());
   else ofRepair = await operator.repair(isWhole);
-  if (one.client === "writing") transcript.note(`${await writer.stop()} acknowledged writes must have been kept.`);
+  if (one.client === "writing") {
+    await writer.stop();
+    transcript.note(`${writer.acknowledged.length} acknowledged writes must have been kept.`);
+  }
   const judgeMore = async (): Promise<Complaint> =>
     (await judgeNotes(site, one)) ?? (await writer.judge()) ?? (await judgePeerUrls(site, one));
   // The cluster may also have healed while doctor examined it.
   if (ofRepair === undefined || (mayHeal && !operator.hasRunRepair && (await isWhole())))
     ofRepair = await judgeRepair(site, one, expected, judgeMore);
   const isForeseen = operator.rehearsal === "not fully tried" && ofRepair?.includes("E_LIST_CHANGED") === true;
-  if (isForeseen && ofBackup === undefined) return { outcome: "foreseen", complaint: ofRepair };
+  if (isForeseen && ofBackup === undefined) return { end: "foreseen", complaint: ofRepair };
   const complaint = [ofBackup, ofRepair].filter(Boolean).join("; ");
-  if (complaint !== "") return { outcome: "failed", complaint };
-  return { outcome: operator.hasRunRepair ? "passed" : "healed" };
+  if (complaint !== "") return { end: "failed", complaint };
+  return { end: operator.hasRunRepair ? "repaired" : "healed" };
 }

@@ -61,5 +61,5 @@ export function describeCase(one: RescueCase): string {
     ...(one.last === "nothing" ? [] : [one.last]),
     one.signal,
   ];
-  return `${one.seed} etcd ${one.version}: ${history.join(", ")} | ${one.damage.join(", ")}`;
+  return `etcd ${one.version}: ${history.join(", ")} | ${one.damage.join(", ")}`;
 }

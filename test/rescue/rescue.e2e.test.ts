@@ -1,16 +1,16 @@
-/** A few cases of `npm run test:rescue`; an exploration takes others. */
+/** A few cases of `npm run test:cases -- rescue`; an exploration takes others. */
 import { expect, test } from "vitest";
+import { passing } from "../cases/fixed-cases.ts";
+import { rescue } from "../cases/kinds/rescue.ts";
 import { everyPoint, seed } from "../support/matrix.ts";
-import { caseOf, describeCase } from "./cases.ts";
-import { runCase, versions } from "./trial.ts";
 
 const perRun = 3;
-const cases = everyPoint(perRun).map((number) => caseOf(perRun * (seed - 1) + number, versions));
+const cases = everyPoint(perRun).map((number) => rescue.named(String(perRun * (seed - 1) + number), {}));
+const pass = passing(rescue);
 
-test.each(cases.map((one) => [describeCase(one), one] as const))(
-  "quorate gets back what etcd's own tools get, and goes on: %s",
-  async (_, one) => {
-    const { outcome, summary, transcript } = await runCase(one);
-    expect(["rescued", "nothing to save"], `${summary}\n${transcript}`).toContain(outcome);
+test.each(cases.map((one) => [one.id, rescue.describe(one), one] as const))(
+  "quorate gets back what etcd's own tools get, and goes on, in %s: %s",
+  async (_id, _description, one) => {
+    expect((await pass(one)).labels).toBeOneOf([["rescued"], ["nothing to save"]]);
   },
 );

@@ -1,8 +1,10 @@
 /** One case: breaks a cluster, tries the ways by hand on copies, and then lets quorate rescue the cluster itself. */
 import { execFile } from "node:child_process";
-import { readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { readdirSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { promisify } from "node:util";
+import type { Verdict } from "../cases/kind.ts";
+import type { Transcript } from "../cases/transcript.ts";
 import { said } from "../cli/quorate.ts";
 import type { RescueCase } from "./cases.ts";
 import { damages } from "../harness/damage.ts";
@@ -17,35 +19,23 @@ interface Way {
   readonly keys: readonly string[];
 }
 
-export interface Result {
-  /** less: quorate got less than by hand. failed: something else went wrong, before the damage or after the rescue. */
-  readonly outcome: "rescued" | "nothing to save" | "less" | "failed";
-  readonly summary: string;
-  /** Everything that quorate printed. */
-  readonly transcript: string;
-}
-
 /** Thrown when quorate got less than by hand. */
 class Less extends Error {}
 
-/** @param keepsFailed leaves the folder of a case that did not pass, and names it in the summary */
-export async function runCase(one: RescueCase, keepsFailed = false): Promise<Result> {
+/** A case also fails for a fault before the damage or after the rescue. One that fails keeps its folder. */
+export async function runCase(one: RescueCase, transcript: Transcript): Promise<Verdict> {
   const cluster = new RescueCluster(one);
-  const result = await compare(cluster, one).catch((error: Error) => ({
-    outcome: error instanceof Less ? ("less" as const) : ("failed" as const),
-    summary: error.message,
-  }));
+  const verdict = await compare(cluster, one).catch((error: Error): Verdict => {
+    const label = error instanceof Less ? "got less than by hand" : "failed for another reason";
+    return { outcome: "failed", complaint: `${error.message} (${cluster.folder})`, acts: [], labels: [label] };
+  });
   await cluster.close();
-  const transcript = cluster.transcript.join("\n");
-  if (keepsFailed && (result.outcome === "less" || result.outcome === "failed")) {
-    writeFileSync(join(cluster.folder, "transcript.txt"), transcript);
-    return { ...result, summary: `${result.summary} (${cluster.folder})`, transcript };
-  }
-  rmSync(cluster.folder, { recursive: true, force: true });
-  return { ...result, transcript };
+  transcript.note(cluster.transcript.join("\n"));
+  if (verdict.outcome === "passed") rmSync(cluster.folder, { recursive: true, force: true });
+  return verdict;
 }
 
-async function compare(cluster: RescueCluster, one: RescueCase): Promise<Omit<Result, "transcript">> {
+async function compare(cluster: RescueCluster, one: RescueCase): Promise<Verdict> {
   await liveThrough(cluster, one);
   for (const [index, damage] of one.damage.entries()) damages[damage](cluster.filesOf(index));
   const best = await bestByHand(cluster, one);
@@ -58,7 +48,7 @@ async function compare(cluster: RescueCluster, one: RescueCase): Promise<Omit<Re
     const code = /\bE_[A-Z_]+/.exec(`${recovered.stderr}${recovered.stdout}`)?.[0] ?? `exit code ${recovered.code}`;
     if (best.length > 0) throw new Less(`${byHand}, quorate ${code}`);
     if (code !== "E_NO_SURVIVOR") throw new Error(`${byHand}, quorate ${code}`);
-    return { outcome: "nothing to save", summary: byHand };
+    return { outcome: "passed", acts: [byHand], labels: ["nothing to save"] };
   }
   if (one.last === "NOSPACE") await cluster.must("recover-space", "--yes", "--force");
   const saved = await agreedKeys(cluster);
@@ -67,7 +57,7 @@ async function compare(cluster: RescueCluster, one: RescueCase): Promise<Omit<Re
   const invented = saved.filter((key) => !cluster.written.includes(key));
   if (invented.length > 0) throw new Error(`${summary}, but nobody wrote ${invented.join(", ")}`);
   await goOn(cluster, saved);
-  return { outcome: "rescued", summary };
+  return { outcome: "passed", acts: [summary], labels: ["rescued"] };
 }
 
 /** @returns the ways that got the most keys; none when no way got a key */

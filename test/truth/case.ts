@@ -138,5 +138,5 @@ export function describeCase(one: TruthCase): string {
     one.heals === true && "healing",
   ].filter(Boolean);
   const cluster = `${one.size} of etcd ${one.version}${extras.length === 0 ? "" : ` with ${extras.join(", ")}`}`;
-  return `${one.seed}: ${cluster} | ${steps.join("; ")} | by ${one.access} | ${describeAct(one.act)}`;
+  return `${cluster} | ${steps.join("; ")} | by ${one.access} | ${describeAct(one.act)}`;
 }

@@ -1,4 +1,4 @@
-/** The cases of `npm run test:truth` that have local members. */
+/** The cases of `npm run test:cases -- losses` that have local members. */
 import { needProgram } from "../support/programs.ts";
 import { testLosses } from "./loss-tests.ts";
 

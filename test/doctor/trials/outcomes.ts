@@ -1,5 +1,5 @@
 /** What trials leave behind: the evidence of each look, beside the truth and the grade. */
-import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { globSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { project } from "../../lab/folders.ts";
 import type { Grade } from "./grade.ts";
@@ -36,6 +36,6 @@ export function saveOutcome(outcome: Outcome): void {
 }
 
 export const savedOutcomes = (): Outcome[] =>
-  readdirSync(outcomesFolder)
-    .filter((name) => name.endsWith(".json"))
+  globSync("*.json", { cwd: outcomesFolder })
+    .toSorted()
     .map((name) => JSON.parse(readFileSync(join(outcomesFolder, name), "utf8")) as Outcome);

@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { setTimeout as pause } from "node:timers/promises";
 import type { Advised } from "../../harness/advice/steps.ts";
-import type { Transcript } from "../../repairs/transcript.ts";
+import type { Transcript } from "../../cases/transcript.ts";
 
 /** A problem of a plan, a failure, a deviation at the end of a run, or a finding of doctor. */
 export interface Report extends Advised {

@@ -1,6 +1,7 @@
 /** Runs one command of quorate, lets a fault meet it, and judges what it has done to the cluster and its clients. */
+import { Complaint } from "../../cases/kind.ts";
 import { withName, withYes } from "../../harness/advice/consent.ts";
-import type { Transcript } from "../../repairs/transcript.ts";
+import type { Transcript } from "../../cases/transcript.ts";
 import { answerOf, hasRun, reasonOf, reportsIn, textOf, type Answer, type Document } from "./answer.ts";
 import type { Clients } from "./clients.ts";
 import { clusterName, type Member } from "./cluster-file.ts";
@@ -9,7 +10,7 @@ import type { Ledger, Span } from "./ledger.ts";
 import type { Fault } from "./life.ts";
 import type { Hosts } from "./sickness.ts";
 import type { Desk, Site } from "./site.ts";
-import { Complaint, type LastingRun } from "./verdicts.ts";
+import { type LastingRun } from "./verdicts.ts";
 import type { Writer } from "./writer.ts";
 
 export interface Scene {

@@ -1,7 +1,7 @@
 /** Judges a cluster by etcdctl, over new connections, and by /proc. It never asks quorate. */
 import { setTimeout as pause } from "node:timers/promises";
-import type { Transcript } from "../../repairs/transcript.ts";
-import { writtenPrefix } from "../writer.ts";
+import type { Transcript } from "../../cases/transcript.ts";
+import { writtenPrefix } from "../../cases/writer.ts";
 import type { Client, Clients } from "./clients.ts";
 import type { Member } from "./cluster-file.ts";
 import type { Ledger } from "./ledger.ts";

@@ -1,4 +1,5 @@
 /** An operator who runs a command, and then follows quorate's advice until the cluster is healthy and the work done. */
+import { Complaint } from "../../cases/kind.ts";
 import { adviceIn, type Patient } from "./advice.ts";
 import { reasonOf, type Answer } from "./answer.ts";
 import { application } from "./clients.ts";
@@ -13,7 +14,7 @@ import {
 } from "./commands.ts";
 import { seats } from "./life.ts";
 import type { Sickness } from "./sickness.ts";
-import { complain, Complaint } from "./verdicts.ts";
+import { complain } from "./verdicts.ts";
 
 export interface Task {
   readonly words: readonly string[];

@@ -1,8 +1,8 @@
 /** One life on its site, from the first start to the last operation or the first complaint. */
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
-import type { Verdict } from "../../lab/generator.ts";
-import type { Transcript } from "../../repairs/transcript.ts";
+import { Complaint, type Verdict } from "../../cases/kind.ts";
+import type { Transcript } from "../../cases/transcript.ts";
 import { application, Clients } from "./clients.ts";
 import { Commands, type Scene } from "./commands.ts";
 import { Judge } from "./judge.ts";
@@ -12,7 +12,6 @@ import { Performance } from "./operations.ts";
 import { Operator } from "./operator.ts";
 import { Hosts } from "./sickness.ts";
 import type { Site } from "./site.ts";
-import { Complaint } from "./verdicts.ts";
 import { Writer } from "./writer.ts";
 
 /** Leaves a cluster with a writer and a backup, and a colleague who has the records. */

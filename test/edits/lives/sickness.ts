@@ -6,7 +6,7 @@ import type { Disk } from "../../lab/disks.ts";
 import { until } from "../../lab/execute.ts";
 import { limitCpu } from "../../lab/faults.ts";
 import type { LabHost } from "../../lab/host.ts";
-import type { Transcript } from "../../repairs/transcript.ts";
+import type { Transcript } from "../../cases/transcript.ts";
 import { dataOf, walOf, type Member } from "./cluster-file.ts";
 import type { DiskFault, HostFault } from "./life.ts";
 import { etcdOn, runningOn } from "./processes.ts";

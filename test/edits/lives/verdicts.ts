@@ -1,10 +1,8 @@
 /** Compares what was seen with what must be. Each function returns its complaints. Pure. */
+import { Complaint } from "../../cases/kind.ts";
 import { reportsIn, textOf, type Answer } from "./answer.ts";
 import { dataOf, urlOf, walOf, type LifeFile, type Member } from "./cluster-file.ts";
 import type { Running } from "./processes.ts";
-
-/** A fault of quorate. Any other error is the generator's. */
-export class Complaint extends Error {}
 
 export function complain(complaints: readonly string[]): void {
   if (complaints.length > 0) throw new Complaint(complaints.join("; "));

@@ -2,12 +2,12 @@
 import { cpSync, mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { stringify } from "yaml";
-import type { Transcript } from "../../repairs/transcript.ts";
+import { Complaint } from "../../cases/kind.ts";
+import type { Transcript } from "../../cases/transcript.ts";
 import { answerOf, reasonOf, reportsIn, textOf, type Answer, type Document } from "../lives/answer.ts";
 import { clusterName } from "../lives/cluster-file.ts";
 import { limitSeconds } from "../lives/commands.ts";
 import type { Credentials, Site } from "../lives/site.ts";
-import { Complaint } from "../lives/verdicts.ts";
 import type { Certificate } from "./certificates.ts";
 import type { Actor } from "./life.ts";
 

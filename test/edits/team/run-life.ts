@@ -1,14 +1,13 @@
 /** One life of a team on its site, from the first start to the last operation or the first unfounded refusal. */
 import { join } from "node:path";
 import { text } from "node:stream/consumers";
-import type { Verdict } from "../../lab/generator.ts";
-import type { Transcript } from "../../repairs/transcript.ts";
+import { Complaint, type Verdict } from "../../cases/kind.ts";
+import type { Transcript } from "../../cases/transcript.ts";
 import { application } from "../lives/clients.ts";
 import { edited } from "../lives/cluster-file.ts";
 import { seats } from "../lives/life.ts";
 import { keepEvidence } from "../lives/run-life.ts";
 import { Site } from "../lives/site.ts";
-import { Complaint } from "../lives/verdicts.ts";
 import { Writer } from "../lives/writer.ts";
 import { auditLog } from "./audit.ts";
 import { backupJob, issueJob, planJob, upJob } from "./jobs.ts";

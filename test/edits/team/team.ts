@@ -1,5 +1,5 @@
 /** The machines of a life, and what the judge knows about them. */
-import type { Transcript } from "../../repairs/transcript.ts";
+import type { Transcript } from "../../cases/transcript.ts";
 import { Clients } from "../lives/clients.ts";
 import { Judge } from "../lives/judge.ts";
 import { Ledger } from "../lives/ledger.ts";

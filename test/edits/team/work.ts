@@ -1,10 +1,10 @@
 /** Runs a job on a machine, judges each refusal, and does what the refusal asks for until the job is done. */
+import { Complaint } from "../../cases/kind.ts";
 import { withYes } from "../../harness/advice/consent.ts";
 import { adviceIn } from "../lives/advice.ts";
 import { hasRun, mentions, textOf, type Answer, type Document } from "../lives/answer.ts";
 import { application } from "../lives/clients.ts";
 import { electionSeconds, restoredSpan, withConsent } from "../lives/commands.ts";
-import { Complaint } from "../lives/verdicts.ts";
 import { auditCertificates } from "./audit.ts";
 import { exportJob, issueJob, upJob, type Job } from "./jobs.ts";
 import { shown, type Machine } from "./machine.ts";

@@ -6,7 +6,7 @@ import { must } from "../../lab/execute.ts";
 import { imageLoader } from "../../lab/images.ts";
 import { etcdFolder } from "../../support/etcd-binaries.ts";
 import { createCertificates } from "../certificates.ts";
-import { packageParts } from "../copy-build.ts";
+import { packageParts } from "../../cases/build.ts";
 import type { CreateRepairLab } from "../site.ts";
 import { ComposeSite } from "./compose-site.ts";
 import { imageOf } from "./image.ts";

@@ -1,7 +1,8 @@
-/** The cases of `npm run test:mistakes`. An ID always gives the same set-up and the same mistakes. Pure. */
+/** The cases of `npm run test:cases -- mistakes`. An ID always gives the same set-up and the same mistakes. Pure. */
+import { Dice } from "../../cases/dice.ts";
 import type { RepairCase } from "../case.ts";
 import { describeTraits, drawnCase as drawnSetUp, plainTraits, withTraits } from "../generate.ts";
-import { Dice, mistakeKinds, spoil, unitPath, type Files, type MistakeKind, type Spoilt } from "./spoil.ts";
+import { mistakeKinds, spoil, unitPath, type Files, type MistakeKind, type Spoilt } from "./spoil.ts";
 
 export interface MistakeCase {
   readonly id: string;

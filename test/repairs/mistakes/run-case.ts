@@ -3,9 +3,9 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import { followSteps, type User } from "../../harness/advice/follow.ts";
-import type { Verdict } from "../../lab/generator.ts";
+import type { Verdict } from "../../cases/kind.ts";
 import { Operator } from "../operator.ts";
-import type { Transcript } from "../transcript.ts";
+import type { Transcript } from "../../cases/transcript.ts";
 import type { Cluster, Clusters } from "./cluster.ts";
 import { afterStep } from "./edits.ts";
 import { spoiltFiles, type MistakeCase } from "./generate.ts";
@@ -13,18 +13,18 @@ import { spoiltFiles, type MistakeCase } from "./generate.ts";
 const mostAttempts = 25;
 const mostRounds = 2;
 
-/** The act of a case that has needed no second round. */
+/** The label of a case that has needed no second round. */
 export const afterOneRound = "whole after round 1";
 
 export async function runCase(clusters: Clusters, one: MistakeCase, transcript: Transcript): Promise<Verdict> {
-  const acts: string[] = [];
+  const [acts, labels]: [string[], string[]] = [[], []];
   try {
     // The operator of one host sits on that of the first member.
     const member = one.setUp.seenFrom === "host" ? "etcd-0" : one.member;
     const cluster = await harmed(clusters, { ...one, member }, acts, transcript);
-    const complaint = await mend(cluster, member, acts, transcript);
+    const complaint = await mend(cluster, member, labels, transcript);
     writeFileSync(join(transcript.directory, `${member}.log`), await cluster.site.logOf(member).catch(String));
-    return complaint === undefined ? { outcome: "passed", acts } : { outcome: "failed", complaint, acts };
+    return { outcome: complaint === undefined ? "passed" : "failed", complaint, acts, labels };
   } catch (error) {
     transcript.note((error as Error).stack ?? String(error));
     return { outcome: "error", complaint: String(error).split("\n")[0] ?? "", acts };
@@ -57,7 +57,7 @@ async function harmed(clusters: Clusters, one: MistakeCase, acts: string[], tran
 async function mend(
   cluster: Cluster,
   member: string,
-  acts: string[],
+  labels: string[],
   transcript: Transcript,
 ): Promise<string | undefined> {
   const { site, setUp } = cluster;
@@ -71,7 +71,7 @@ async function mend(
     for (const text of done) transcript.note(`step: ${text}`);
     if (stuckAt !== undefined) return `the step is no exact edit: ${stuckAt}`;
     if (await cluster.becomesWhole(member, 20_000)) {
-      acts.push(`whole after round ${round}`);
+      labels.push(`whole after round ${round}`);
       return undefined;
     }
     const files = cluster.filesOf(member);

@@ -1,5 +1,5 @@
 /** Spoils the files of a member as people do. It shares no code with quorate's reading of them. Pure. */
-import { createHash } from "node:crypto";
+import type { Dice } from "../../cases/dice.ts";
 
 export type Files = Readonly<Record<string, string>>;
 
@@ -10,27 +10,6 @@ export interface Spoilt {
 }
 
 export const unitPath = "/etc/systemd/system/etcd.service";
-
-/** The same label always gives the same choices. */
-export class Dice {
-  #count = 0;
-  private readonly label: string;
-
-  constructor(label: string) {
-    this.label = label;
-  }
-
-  below(limit: number): number {
-    this.#count += 1;
-    return createHash("sha256").update(`${this.label} ${this.#count}`).digest().readUInt32BE() % limit;
-  }
-
-  of<T>(values: readonly T[]): T {
-    const value = values[this.below(values.length)];
-    if (value === undefined) throw new Error("there is nothing to choose from");
-    return value;
-  }
-}
 
 /** A line with one setting, in its parts. */
 interface Setting {

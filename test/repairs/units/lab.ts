@@ -6,7 +6,7 @@ import { createLab, type Lab } from "../../lab/lab.ts";
 import { libatomicOfNode } from "../../lab/operator-machine.ts";
 import { etcdFolder, minorVersions } from "../../support/etcd-binaries.ts";
 import { createCertificates } from "../certificates.ts";
-import { packageParts } from "../copy-build.ts";
+import { packageParts } from "../../cases/build.ts";
 import type { CreateRepairLab, RepairLab } from "../site.ts";
 import { labHosts } from "./hosts.ts";
 import { UnitsSite } from "./site.ts";

@@ -1,5 +1,5 @@
 /**
- * The generator's mistakes, without a lab. `npm run test:mistakes` lets real etcd judge the same.
+ * The generator's mistakes, without a lab. `npm run test:cases -- mistakes` lets real etcd judge the same.
  * @module-tag slow
  */
 import { expect, it } from "vitest";

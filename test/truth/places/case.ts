@@ -52,8 +52,8 @@ export function placeCaseOf(place: PlaceCase["place"], seed: number): PlaceCase 
   return { seed, place, ...layout, survivor, faults };
 }
 
-export function describePlaceCase({ seed, place, version, isSecured, faults }: PlaceCase): string {
+export function describePlaceCase({ place, version, isSecured, faults }: PlaceCase): string {
   const steps = faults.map((fault) => (fault.kind === "fill" ? "fill the quota" : `${fault.kind} ${fault.member}`));
   const security = isSecured ? " with TLS and a password" : "";
-  return `${seed}: 3 of etcd ${version}${security} in ${place} | ${steps.join("; ")} | doctor --fix`;
+  return `3 of etcd ${version}${security} in ${place} | ${steps.join("; ")} | doctor --fix`;
 }

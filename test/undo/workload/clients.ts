@@ -1,8 +1,9 @@
 /** The clients of a workload, and what etcd has told them. They share no code with the replay. */
+import type { Dice } from "../../cases/dice.ts";
 import { Event_EventType } from "../../../src/adapters/etcd/proto/kv.ts";
 import type { RequestOp } from "../../../src/adapters/etcd/proto/rpc.ts";
 import { compare, op, openClient, type CallOptions, type EtcdClient } from "../../etcd-client/client.ts";
-import { operationsIn, type Dice, type Requests } from "./requests.ts";
+import { operationsIn, type Requests } from "./requests.ts";
 
 export const textOf = (bytes: Uint8Array | undefined): string => Buffer.from(bytes ?? []).toString();
 

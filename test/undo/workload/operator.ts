@@ -1,7 +1,8 @@
 /** The changes of alarms, leases, users and roles during a workload. */
+import type { Dice } from "../../cases/dice.ts";
 import { AlarmType, prefixEnd, type CallOptions } from "../../etcd-client/client.ts";
 import type { Clients } from "./clients.ts";
-import type { Dice, Requests } from "./requests.ts";
+import type { Requests } from "./requests.ts";
 
 export class Operator {
   readonly #clients: Clients;

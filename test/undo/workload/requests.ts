@@ -1,30 +1,8 @@
 /** Seeded requests for etcd. Every value is sent once, so a value names its request. */
-import { createHash } from "node:crypto";
+import type { Dice } from "../../cases/dice.ts";
 import type { Txn } from "../../../src/adapters/etcd/keys/api.ts";
 import type { Compare, RequestOp } from "../../../src/adapters/etcd/proto/rpc.ts";
 import { compare, op } from "../../etcd-client/client.ts";
-
-export class Dice {
-  readonly #seed: number;
-  #throws: number = 0;
-
-  constructor(seed: number) {
-    this.#seed = seed;
-  }
-
-  below(end: number): number {
-    this.#throws += 1;
-    return createHash("sha256").update(`${this.#seed} ${this.#throws}`).digest().readUInt32BE() % end;
-  }
-
-  oneIn(count: number): boolean {
-    return this.below(count) === 0;
-  }
-
-  oneOf<T>(...all: readonly T[]): T {
-    return all[this.below(all.length)]!;
-  }
-}
 
 export class Requests {
   /** The revision that the watch has reached. */

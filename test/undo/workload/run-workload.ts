@@ -3,12 +3,13 @@ import { execFileSync } from "node:child_process";
 import { rmSync, writeFileSync } from "node:fs";
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
+import { Dice } from "../../cases/dice.ts";
 import { op, openClient } from "../../etcd-client/client.ts";
 import { etcdFolder } from "../../support/etcd-binaries.ts";
 import type { RealEtcd } from "../../support/real-etcd.ts";
 import { Clients } from "./clients.ts";
 import { Operator } from "./operator.ts";
-import { Dice, Requests } from "./requests.ts";
+import { Requests } from "./requests.ts";
 
 export interface Workload {
   readonly clients: Clients;

@@ -1,5 +1,5 @@
 /** The directory of a case, with all that quorate has printed and the judge has found. */
-import { appendFileSync, mkdirSync, rmSync } from "node:fs";
+import { appendFileSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 
 export class Transcript {
@@ -12,6 +12,7 @@ export class Transcript {
     this.path = join(directory, "transcript.txt");
     rmSync(directory, { recursive: true, force: true });
     mkdirSync(directory, { recursive: true });
+    writeFileSync(this.path, "");
   }
 
   get seconds(): number {
@@ -20,5 +21,10 @@ export class Transcript {
 
   note(text: string): void {
     appendFileSync(this.path, `[${this.seconds} s] ${text}\n`);
+  }
+
+  /** Adds what another process has noted, if that has got so far. */
+  include(path: string): void {
+    if (existsSync(path)) appendFileSync(this.path, readFileSync(path));
   }
 }

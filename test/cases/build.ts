@@ -6,9 +6,18 @@ import { must } from "../lab/execute.ts";
 import { labFolder, project } from "../lab/folders.ts";
 import { releaseFolder } from "../releases/build-release.ts";
 import { bundleRelease, quickMain } from "../releases/bundle-release.ts";
-import { buildReleases } from "../releases/releases.ts";
+import { buildReleases, releasedCommits } from "../releases/releases.ts";
 
 export const packageParts: readonly string[] = ["dist", "schema", "package.json"];
+
+export const mainOf = (build: string): string => join(build, "dist", "cli", "main.js");
+
+/** @throws Error when no released commit begins like this */
+export function releaseNamed(commit: string): string {
+  const found = releasedCommits.find((known) => commit !== "" && known.startsWith(commit));
+  if (found !== undefined) return found;
+  throw new Error(`--release takes one of ${releasedCommits.map((known) => known.slice(0, 8)).join(", ")}`);
+}
 
 /** @returns the directory of the quorate that is judged */
 export async function buildSubject(release: string | undefined): Promise<string> {
