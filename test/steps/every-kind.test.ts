@@ -165,9 +165,9 @@ const variants: Readonly<Partial<Record<Step["kind"], readonly object[]>>> = {
 it("each kind of step has the expected guard and effect", async () => {
   const [, member] = spec.members;
   if (member === undefined) throw new Error("the sample has three members");
-  const steps = (Object.keys(kinds) as Step["kind"][]).sort().flatMap((kind) =>
-    [{}, ...(variants[kind] ?? [])].map((change) => ({ ...stepOf(kind, spec, member), ...change })),
-  );
+  const steps = (Object.keys(kinds) as Step["kind"][])
+    .sort()
+    .flatMap((kind) => [{}, ...(variants[kind] ?? [])].map((change) => ({ ...stepOf(kind, spec, member), ...change })));
   await expect(steps.map(pageOf).join("\n")).toMatchFileSnapshot("__golden__/every-kind.txt");
 });
 
