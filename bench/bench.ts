@@ -6,7 +6,7 @@ import { mkdirSync, writeFileSync } from "node:fs";
 import { cpus, loadavg } from "node:os";
 import { join } from "node:path";
 import { project } from "../test/lab/folders.ts";
-import { Queue } from "../test/runner/queue.ts";
+import { queueOfCores } from "../test/runner/queue.ts";
 import { cases, type Case } from "./cases.ts";
 import { evaluate, type EvaluatedFigure } from "./measure.ts";
 import { exitWithUsage, options } from "./options.ts";
@@ -56,7 +56,9 @@ async function measure(entry: Case, { figures, skipped, failed }: Results): Prom
 
 if (options.list) for (const entry of cases) console.log(`${entry.name.padEnd(12)} ${entry.title}`);
 else {
-  const endTurn = await new Queue().enter("npm run bench", Infinity, () => console.error("waiting for a run of tests"));
+  const endTurn = await queueOfCores().enter("npm run bench", Infinity, () =>
+    console.error("waiting for a run of tests"),
+  );
   const at = new Date().toISOString();
   const results: Results = { figures: [], skipped: [], failed: [] };
   for (const entry of chosen) {

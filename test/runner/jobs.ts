@@ -1,5 +1,4 @@
 /** A job is one process that the queue admits: a file with real etcd, many unit files, or a check. */
-import { availableParallelism } from "node:os";
 import type { Duration, Durations } from "./durations.ts";
 import { tierOf, type SetName, type Tier } from "./files.ts";
 import { hasTag } from "./tags.ts";
@@ -18,6 +17,7 @@ export interface TestJob extends Queued {
   readonly kind: "tests";
   readonly tier: Tier;
   readonly files: readonly string[];
+  readonly hasControlPlane: boolean;
 }
 
 /** A script of package.json, which counts as one test. */
@@ -48,8 +48,6 @@ const heaviest = 1;
 /** The checks and the quick unit tests use two cores, and leave room for the cluster of the smoke test. */
 const ofTwoWorkers = 2 - lightest;
 const ofOneWorker = 0.9;
-/** A control plane keeps about one core busy. It leaves room for one worker, and none for another control plane. */
-const ofControlPlane = Math.max(2, availableParallelism()) - ofOneWorker;
 
 /**
  * @returns the jobs in the order of a run. A heavy job leaves a core idle while it waits for lighter ones to end, so the
@@ -65,10 +63,10 @@ export function jobsOf(files: readonly string[], scripts: readonly string[], dur
   const real = ofTiers("smoke", "e2e", "lab")
     .map((file) => realJob(file, durationOf(file)))
     .sort((one, other) => other.expectedSeconds - one.expectedSeconds);
-  const { alone = [], smoke = [], controlPlane = [], other = [] } = Object.groupBy(real, groupOf);
+  const { smoke = [], other = [] } = Object.groupBy(real, ({ tier }) => (tier === "smoke" ? tier : "other"));
   const quick = unitJobs("unit", ofTiers("unit"), Infinity, ofTwoWorkers);
   const slow = unitJobs("slow", ofTiers("slow"), slowFilesPerJob, ofOneWorker);
-  return [...alone, ...checks, ...smoke, ...quick, ...alternating(slow, controlPlane), ...other];
+  return [...checks, ...smoke, ...quick, ...slow, ...other];
 }
 
 /** Splits the files evenly into jobs of at most `most`. */
@@ -79,7 +77,8 @@ function unitJobs(tier: "unit" | "slow", files: readonly string[], most: number,
   return Array.from({ length: count }, (_, index) => {
     const own = files.slice(index * size, (index + 1) * size);
     const name = count === 1 ? `${tier} tests` : `${tier} tests ${index + 1} of ${count}`;
-    return { kind: "tests", name, tier, files: own, weight, expectedSeconds: own.length * secondsPerFile[tier] };
+    const expectedSeconds = own.length * secondsPerFile[tier];
+    return { kind: "tests", name, tier, files: own, hasControlPlane: false, weight, expectedSeconds };
   });
 }
 
@@ -90,6 +89,7 @@ function realJob(file: string, duration: Duration): TestJob {
     name: file,
     tier: tierOf(file),
     files: [file],
+    hasControlPlane: hasTag(file, "control-plane"),
     weight,
     expectedSeconds: duration.wallSeconds,
   };
@@ -97,18 +97,6 @@ function realJob(file: string, duration: Duration): TestJob {
 
 function weightOf(file: string, { wallSeconds, cpuSeconds }: Duration): number {
   if (hasTag(file, "alone")) return Infinity;
-  if (hasTag(file, "control-plane")) return ofControlPlane;
   if (tierOf(file) === "smoke") return lightest;
   return Math.min(heaviest, Math.max(lightest, cpuSeconds / wallSeconds));
-}
-
-function groupOf({ weight, tier }: TestJob): "alone" | "controlPlane" | "smoke" | "other" {
-  if (weight === Infinity) return "alone";
-  if (weight === ofControlPlane) return "controlPlane";
-  return tier === "smoke" ? "smoke" : "other";
-}
-
-function alternating(some: readonly Job[], others: readonly Job[]): Job[] {
-  const pairs = some.flatMap((job, index) => [job, ...others.slice(index, index + 1)]);
-  return [...pairs, ...others.slice(some.length)];
 }

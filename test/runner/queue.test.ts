@@ -4,7 +4,7 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import type { Job } from "./jobs.ts";
+import { jobsOf, type Job } from "./jobs.ts";
 import { fits, Queue } from "./queue.ts";
 import { runInTurn } from "./schedule.ts";
 
@@ -70,9 +70,31 @@ test.each([
   const ran: string[] = [];
   const left = await runInTurn([job("longest", 900), job("long", 61), job("short", 60)], {
     queue: new Queue(freshFolder(), 2),
+    controlPlanes: new Queue(freshFolder(), 1),
     secondsLeft: () => seconds,
     run: async ({ name }) => void ran.push(name),
     say: () => {},
   });
   expect([ran, left.map(({ name }) => name)]).toEqual([started, rest]);
+});
+
+test("a control plane never runs beside another one, and holds up no other job while it waits", async () => {
+  const [first, second, other] = ["journey-pods", "journey-kubeadm", "tutorial"].map(
+    (name) => `test/lab/${name}.lab.test.ts`,
+  );
+  const events: string[] = [];
+  const otherBegins = Promise.withResolvers<void>();
+  await runInTurn(jobsOf([first!, second!, other!], [], {}), {
+    queue: new Queue(freshFolder(), 8),
+    controlPlanes: new Queue(freshFolder(), 1),
+    secondsLeft: () => Infinity,
+    async run({ name }) {
+      if (name === other) return otherBegins.resolve();
+      events.push(`${name} begins`);
+      await otherBegins.promise;
+      events.push(`${name} ends`);
+    },
+    say: () => {},
+  });
+  expect(events).toEqual([`${first} begins`, `${first} ends`, `${second} begins`, `${second} ends`]);
 });

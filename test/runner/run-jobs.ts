@@ -6,7 +6,7 @@ import type { Job } from "./jobs.ts";
 import { append } from "./ledger.ts";
 import { findIsolation } from "./namespaces.ts";
 import { provideFor } from "./needs.ts";
-import { Queue } from "./queue.ts";
+import { queueOfControlPlanes, queueOfCores } from "./queue.ts";
 import { sumOf, type Count } from "./results.ts";
 import { needsNamespace, runJob, type Outcome, type Result } from "./run-job.ts";
 import { runInTurn } from "./schedule.ts";
@@ -53,7 +53,8 @@ export async function runJobs(
     append(outcome.results.map((result) => ({ ...rounded(result), ...tested })));
     print(job, outcome, `${counts.length}/${runnable.length}`);
   };
-  const left = await runInTurn(runnable, { queue: new Queue(), secondsLeft, run, say: console.log });
+  const queues = { queue: queueOfCores(), controlPlanes: queueOfControlPlanes() };
+  const left = await runInTurn(runnable, { ...queues, secondsLeft, run, say: console.log });
   return { ...sumOf(counts), lacks, left };
 }
 

@@ -5,7 +5,7 @@ import { project } from "../lab/folders.ts";
 
 export const fileTags = {
   slow: "Unit tests that take two seconds or more, or need a program. `npm test` leaves them to the gate.",
-  "control-plane": "Runs Kubernetes' control plane. Only one light job runs beside it.",
+  "control-plane": "Runs Kubernetes' control plane. No second one runs beside it.",
   alone: "Its faults are delays, so nothing runs beside it.",
   downloads: "Tests a download itself, and so stays in this machine's network. It listens on no port.",
   mocks: "Replaces a module, or spies on its exports. Vite loads all that it imports, which is slower than Node.",
