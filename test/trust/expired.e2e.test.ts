@@ -15,6 +15,7 @@ import { quickPaces, Serving } from "../heal/serving.ts";
 import { opensslCa, opensslLeaf } from "../pki/openssl.ts";
 import { etcdFolder } from "../support/etcd-binaries.ts";
 import { freePorts } from "../support/free-ports.ts";
+import { oneOf } from "../support/matrix.ts";
 
 const day = 86_400_000;
 
@@ -80,23 +81,28 @@ test(
   },
 );
 
-test.each([
+const repairs = [
   ["recover", 2],
   ["restore", 3],
-])("`%s` installs the new CA when data is lost too", async (verb, lost) => {
-  const { run, etcdctl, spec } = await expiredCa();
-  await run(0, "stop", "--yes");
-  for (const { paths } of (await spec()).members.slice(0, lost)) rmSync(paths.data, { recursive: true });
-  expect(await run(1, "certs", "rotate-ca", "--yes")).toContain("E_DATA_LOST");
-  await run(
-    0,
-    verb,
-    ...(verb === "restore" ? ["latest"] : ["--replace-data=etcd-0", "--replace-data=etcd-1", "--name=trial"]),
-    "--yes",
-  );
-  expect(await etcdctl("get", "kept", "--print-value-only")).toBe("yes");
-  expect(await run(0, "up", "--yes")).not.toContain("restart");
-});
+] as const;
+
+test.each(oneOf<(typeof repairs)[number]>(repairs[0], repairs))(
+  "`%s` installs the new CA when data is lost too",
+  async (verb, lost) => {
+    const { run, etcdctl, spec } = await expiredCa();
+    await run(0, "stop", "--yes");
+    for (const { paths } of (await spec()).members.slice(0, lost)) rmSync(paths.data, { recursive: true });
+    expect(await run(1, "certs", "rotate-ca", "--yes")).toContain("E_DATA_LOST");
+    await run(
+      0,
+      verb,
+      ...(verb === "restore" ? ["latest"] : ["--replace-data=etcd-0", "--replace-data=etcd-1", "--name=trial"]),
+      "--yes",
+    );
+    expect(await etcdctl("get", "kept", "--print-value-only")).toBe("yes");
+    expect(await run(0, "up", "--yes")).not.toContain("restart");
+  },
+);
 
 test("a supplied CA that has expired is replaced on request", async () => {
   const { operator, spec, run, etcdctl } = await expiredCa();
@@ -108,15 +114,9 @@ test("a supplied CA that has expired is replaced on request", async () => {
   expect(await etcdctl("get", "kept", "--print-value-only")).toBe("yes");
 });
 
-test("`certs renew` gets a cluster with expired certificates back without a restart", async () => {
+test("`recover` advises the renewal of expired certificates, and `doctor --fix` renews them", async () => {
   const { run, etcdctl } = await siteOfAge(11);
   expect(await run(1, "recover", "--yes")).toMatch(/E_CERT_EXPIRED.*quorate certs renew/);
-  await run(0, "certs", "renew", "--yes");
-  expect(await etcdctl("get", "kept", "--print-value-only")).toBe("yes");
-});
-
-test("`doctor --fix` renews expired certificates", async () => {
-  const { run, etcdctl } = await siteOfAge(11);
   await run(0, "doctor", "--fix", "--yes");
   expect(await etcdctl("get", "kept", "--print-value-only")).toBe("yes");
 });

@@ -1,9 +1,7 @@
 /** A cluster of real etcd processes on this machine, created and changed through quorate's modules. */
-import { execFile } from "node:child_process";
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { fileURLToPath } from "node:url";
 import { applyPlan } from "../../src/jobs/run/apply-plan.ts";
 import type { Report } from "../../src/engine/apply/apply.ts";
 import type { OpenOptions } from "../../src/world/open-options.ts";
@@ -16,8 +14,6 @@ import { planOf, survey, type PlanOptions } from "../../src/jobs/run/survey/surv
 import type { World } from "../../src/world/world.ts";
 import { etcdFolder } from "../support/etcd-binaries.ts";
 import { freePorts } from "../support/free-ports.ts";
-
-const runner = fileURLToPath(new URL("run-up.ts", import.meta.url));
 
 export class TrustSite {
   readonly folder = mkdtempSync(join(tmpdir(), "quorate-trust-"));
@@ -102,16 +98,6 @@ export class TrustSite {
       open,
       change,
     );
-  }
-
-  /** Runs quorate in a process that kills itself at this step boundary. @returns its signal, or exit code and output */
-  upInProcess(crashAt: number | undefined): Promise<string> {
-    const env = { ...process.env, ...(crashAt !== undefined && { CRASH_AT: String(crashAt) }) };
-    return new Promise((resolve) => {
-      const child = execFile(process.execPath, [runner, this.file], { env }, (_error, stdout, stderr) =>
-        resolve(child.signalCode ?? `${String(child.exitCode)} ${stdout}${stderr}`),
-      );
-    });
   }
 
   /** Process IDs by member, read from /proc. */
