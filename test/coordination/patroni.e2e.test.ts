@@ -2,6 +2,7 @@
 import { expect, onTestFinished, test, vi } from "vitest";
 import { BrokenCluster } from "../recovery/broken-cluster.ts";
 import { needClients } from "../recovery/real-clients.ts";
+import { oneOf } from "../support/matrix.ts";
 import { needProgram } from "../support/programs.ts";
 import { harm } from "../harness/harms.ts";
 import { eventually, nodes, PatroniNodes, type NodeName } from "./patroni-nodes.ts";
@@ -51,58 +52,73 @@ async function revisionAfter(etcd: BrokenCluster, ...args: readonly string[]): P
   return String(header.revision);
 }
 
-test("a restore keeps the primary and its rows, which the same restore with --exact loses", async () => {
-  const { etcd, patroni } = await start(patient);
-  await etcd.must("backup");
-  await patroni.failOver("p1", "p2");
-  await expectToStay(patroni, "p2", () => run(etcd, "restore"));
+type Way = readonly [claim: string, expectClaim: (etcd: BrokenCluster, patroni: PatroniNodes) => Promise<void>];
 
-  expect(await patroni.commitAlone("p2")).toBe(100_000);
-  expect(await run(etcd, "restore", "--exact")).toContain("--exact keeps /service/pg/leader");
-  await patroni.awaitLeader("p1");
-  await eventually(async () => (await patroni.rowsOn("p2")) === 50_000);
-});
+/** Each leaves the same keys out, so the first shows what Patroni does then. */
+const ways: readonly Way[] = [
+  [
+    "a restore keeps the primary and its rows, which the same restore with --exact loses",
+    async (etcd, patroni) => {
+      await etcd.must("backup");
+      await patroni.failOver("p1", "p2");
+      await expectToStay(patroni, "p2", () => run(etcd, "restore"));
 
-test("a point-in-time restore does not repeat the failover that was asked for at that time", async () => {
-  const { etcd, patroni } = await start(patient);
-  await etcd.must("backup");
-  const revision = await revisionAfter(etcd, "put", "/service/pg/failover", '{"member":"p3"}');
-  await patroni.failOver("p1", "p3");
-  await patroni.failOver("p3", "p2");
-  await etcd.must("archive", "--once");
-  await expectToStay(patroni, "p2", async () => {
-    const printed = await run(etcd, "restore", "--revision", revision);
-    expect(printed).toMatch(/left out +\/service\/pg\/failover/);
-    return printed;
-  });
-});
+      expect(await patroni.commitAlone("p2")).toBe(100_000);
+      expect(await run(etcd, "restore", "--exact")).toContain("--exact keeps /service/pg/leader");
+      await patroni.awaitLeader("p1");
+      await eventually(async () => (await patroni.rowsOn("p2")) === 50_000);
+    },
+  ],
+  [
+    "a point-in-time restore does not repeat the failover that was asked for at that time",
+    async (etcd, patroni) => {
+      await etcd.must("backup");
+      const revision = await revisionAfter(etcd, "put", "/service/pg/failover", '{"member":"p3"}');
+      await patroni.failOver("p1", "p3");
+      await patroni.failOver("p3", "p2");
+      await etcd.must("archive", "--once");
+      await expectToStay(patroni, "p2", async () => {
+        const printed = await run(etcd, "restore", "--revision", revision);
+        expect(printed).toMatch(/left out +\/service\/pg\/failover/);
+        return printed;
+      });
+    },
+  ],
+  [
+    "a recovery from a survivor that has missed the failover keeps the primary",
+    async (etcd, patroni) => {
+      await etcd.stopMember("etcd-2");
+      await patroni.failOver("p1", "p2");
+      await expectToStay(patroni, "p2", async () => {
+        await harm(etcd, "data removed", ["etcd-0", "etcd-1"]);
+        return run(etcd, "recover", "--name", "trial");
+      });
+    },
+  ],
+  [
+    "an undo, and a restore of keys with --delete-extra, leave the leader key to its holder",
+    async (etcd, patroni) => {
+      await etcd.etcdctl("put", "/service/web/address", "kept");
+      await etcd.must("backup");
+      const deletion = await patroni.whileDead("p1", async () => {
+        const revision = await revisionAfter(etcd, "del", "--prefix", "/service/");
+        await eventually(async () => (await patroni.key("leader")) !== "");
+        return revision;
+      });
+      const primary = (await patroni.key("leader")) === "p2" ? "p2" : "p3";
+      await patroni.awaitLeader(primary);
+      await patroni.catchUp(primary);
+      const prefix = ["--prefix", "/service/"];
+      await expectToStay(patroni, primary, () => run(etcd, "keys", "undelete", ...prefix, "--deletion", deletion));
+      expect(await etcd.etcdctl("get", "/service/web/address")).toContain("kept");
+      await expectToStay(patroni, primary, () => run(etcd, "keys", "restore", ...prefix, "--delete-extra"));
+    },
+  ],
+];
 
-test("a recovery from a survivor that has missed the failover keeps the primary", async () => {
+test.each(oneOf(ways[0]!, ways))("%s", async (_, expectClaim) => {
   const { etcd, patroni } = await start(patient);
-  await etcd.stopMember("etcd-2");
-  await patroni.failOver("p1", "p2");
-  await expectToStay(patroni, "p2", async () => {
-    await harm(etcd, "data removed", ["etcd-0", "etcd-1"]);
-    return run(etcd, "recover", "--name", "trial");
-  });
-});
-
-test("an undo, and a restore of keys with --delete-extra, leave the leader key to its holder", async () => {
-  const { etcd, patroni } = await start(patient);
-  await etcd.etcdctl("put", "/service/web/address", "kept");
-  await etcd.must("backup");
-  const deletion = await patroni.whileDead("p1", async () => {
-    const revision = await revisionAfter(etcd, "del", "--prefix", "/service/");
-    await eventually(async () => (await patroni.key("leader")) !== "");
-    return revision;
-  });
-  const primary = (await patroni.key("leader")) === "p2" ? "p2" : "p3";
-  await patroni.awaitLeader(primary);
-  await patroni.catchUp(primary);
-  const prefix = ["--prefix", "/service/"];
-  await expectToStay(patroni, primary, () => run(etcd, "keys", "undelete", ...prefix, "--deletion", deletion));
-  expect(await etcd.etcdctl("get", "/service/web/address")).toContain("kept");
-  await expectToStay(patroni, primary, () => run(etcd, "keys", "restore", ...prefix, "--delete-extra"));
+  await expectClaim(etcd, patroni);
 });
 
 test("a primary outside of the old `sync` is elected again after an outage longer than the TTL", async () => {
