@@ -16,6 +16,7 @@ async function failsToStart({ operator }: FileCluster, cause: string): Promise<v
 runTrials([
   {
     name: "a damaged database beside a quorum",
+    isRepeat: true,
     causes: ["damaged-database"],
     async stage(setting) {
       const cluster = await fileCluster(setting);
@@ -27,6 +28,7 @@ runTrials([
   },
   {
     name: "two damaged logs, and so no quorum",
+    isRepeat: true,
     causes: ["damaged-log"],
     async stage(setting) {
       const cluster = await fileCluster(setting);
@@ -60,6 +62,7 @@ runTrials([
   },
   {
     name: "a member of the file with other values",
+    isRepeat: true,
     causes: ["data-inconsistent"],
     async stage(setting) {
       const cluster = await fileCluster(setting);

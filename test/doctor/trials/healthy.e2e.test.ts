@@ -30,11 +30,13 @@ async function untilServing({ members }: Staged): Promise<void> {
 runTrials([
   {
     name: "a healthy cluster is idle",
+    isRepeat: true,
     causes: [],
     stage: async (setting) => builtScene(await builtCluster(setting)),
   },
   {
     name: "a healthy cluster is loaded",
+    isRepeat: true,
     causes: [],
     async stage(setting) {
       const cluster = await builtCluster(setting);

@@ -3,7 +3,7 @@ import { rmSync } from "node:fs";
 import { expect, test } from "vitest";
 import type { Diagnosis } from "../../../src/engine/diagnosis/diagnosis.ts";
 import { until } from "../../lab/execute.ts";
-import { oneOf } from "../../support/matrix.ts";
+import { explores, oneOf } from "../../support/matrix.ts";
 import { grade } from "./grade.ts";
 import { bundlePath, saveOutcome, type Look, type Outcome } from "./outcomes.ts";
 import { quoted, runAdvice } from "./shell.ts";
@@ -14,6 +14,7 @@ const versions: Readonly<Record<Line, string>> = { "3.4": "3.4.23", "3.5": "3.5.
 /** The fixed sets run each trial on one of its versions, and the next trial on the next one. */
 export function runTrials(trials: readonly Trial[]): void {
   const cells = trials.flatMap((trial, index) => {
+    if (trial.isRepeat === true && !explores) return [];
     const lines = trial.lines ?? (["3.5", "3.6"] as const);
     return oneOf(lines[index % lines.length]!, lines).map((line) => ({ trial, version: versions[line] }));
   });

@@ -15,6 +15,8 @@ export interface Trial {
   readonly notes?: readonly string[];
   /** 3.5 and 3.6 by default. */
   readonly lines?: readonly Line[];
+  /** Only an exploration runs it: its recorded evidence and other real tests show what it does. */
+  readonly isRepeat?: true;
   /** Resolves when etcd's own tools, log or metrics show the fault. */
   stage(setting: Setting): Promise<Scene>;
 }
