@@ -61,11 +61,15 @@ describe("quorate, killed on a cluster of three members", () => {
   }
 
   type Named = [what: string, change: () => void | Promise<void>, options?: readonly string[]];
-  /** They build on each other. */
-  const changes: readonly Named[] = [
+  /** They build on each other. The fake world has each at every boundary, so only an exploration has them here. */
+  const plainChanges: readonly Named[] = [
     ["other settings", () => site.write({ settings: { "snapshot-count": "20000" } })],
     ["an additional member", () => site.write({ members: ["m0", "m1", "m2", "m3"] })],
     ["one member less", () => site.write({ members: ["m0", "m1", "m2"] })],
+    ["another address for one member", () => site.write({ moved: ["m2"] })],
+  ];
+  const changes: readonly Named[] = [
+    ...(explores ? plainChanges : []),
     [
       "a member whose data is lost",
       async () => {
@@ -74,7 +78,6 @@ describe("quorate, killed on a cluster of three members", () => {
       },
       ["--replace-data=m1"],
     ],
-    ["another address for one member", () => site.write({ moved: ["m2"] })],
     ["another version", () => site.write({ version: "3.5.30" })],
   ];
 

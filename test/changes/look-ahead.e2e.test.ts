@@ -7,6 +7,7 @@ import { openCluster } from "../../src/adapters/etcd/grpc-cluster.ts";
 import { differences } from "../../src/engine/steps/compare-members.ts";
 import { said } from "../cli/quorate.ts";
 import { etcdFolder } from "../support/etcd-binaries.ts";
+import { onVersion } from "../support/matrix.ts";
 import { realEtcd, type RealEtcd } from "../support/real-etcd.ts";
 import { RealMember } from "../support/real-member.ts";
 import { until } from "../support/until.ts";
@@ -42,50 +43,44 @@ describe("keys of the v2 API", { timeout: timeoutMs }, () => {
       site.urls().map((url) => site.withClient(url, async (client) => (await client.maintenance.status()).version)),
     );
 
-  it.each(["3.5.30", new35])("prevent the upgrade from %s to 3.6 until they are deleted", async (version) => {
-    site = await ChangingSite.of([version, new36], {
-      ...{ version, members, settings: { "enable-v2": "true" } },
-      accept: version === new35 ? [] : ["gate-3.6"],
-    });
-    await site.up();
-    await site.put("new/1");
-    expect(await v2("PUT")).toBe(201);
-    site.write({ version: new36, settings: {} });
-    const refused = await site.quorate("up", "--yes");
-    expect(refused.code, said(refused)).toBe(1);
-    expect(said(refused)).toMatch(/E_V2_CONTENT[^]*on the data of m[012] in [^]*detected custom content in v2store/);
-    expect(await versions()).toEqual([version, version, version]);
-    site.write({ version, settings: { "enable-v2": "true" } });
-    await site.up();
-    expect(await v2("DELETE")).toBe(200);
-    site.write({ version: new36, settings: {} });
-    await site.up();
-    expect(await versions()).toEqual([new36, new36, new36]);
-  });
+  it.each(onVersion(new35, ["3.5.30", new35]))(
+    "prevent the upgrade from %s to 3.6 until they are deleted, and cannot be written during it",
+    async (version) => {
+      site = await ChangingSite.of([version, new36], {
+        ...{ version, members, settings: { "enable-v2": "true" } },
+        accept: version === new35 ? [] : ["gate-3.6"],
+      });
+      await site.up();
+      await site.put("new/1");
+      expect(await v2("PUT")).toBe(201);
+      site.write({ version: new36, settings: {} });
+      const refused = await site.quorate("up", "--yes");
+      expect(refused.code, said(refused)).toBe(1);
+      expect(said(refused)).toMatch(/E_V2_CONTENT[^]*on the data of m[012] in [^]*detected custom content in v2store/);
+      expect(await versions()).toEqual([version, version, version]);
+      site.write({ version, settings: { "enable-v2": "true" } });
+      await site.up();
+      expect(await v2("DELETE")).toBe(200);
 
-  it("cannot be written after the first member runs 3.6", async () => {
-    const settings = { "enable-v2": "true" };
-    site = await ChangingSite.of([new35, new36], { version: new35, members, settings });
-    await site.up();
-    await site.put("new/1");
-    site.write({ version: new36, settings: {} });
-    let ended = false;
-    const upgrade = site.quorate("up", "--yes").finally(() => (ended = true));
-    const answers: (number | undefined)[] = [];
-    const runs = (name: string, version: string): boolean =>
-      site.process(name)?.argv[0]?.includes(`etcd-v${version}/`) === true;
-    while (!ended) {
-      const old = members.findIndex((name) => runs(name, new35));
-      if (old >= 0 && members.some((name) => runs(name, new36)))
-        answers.push(await v2("PUT", site.urls()[old]).catch(() => undefined));
-      await new Promise((resolve) => setTimeout(resolve, 50));
-    }
-    const { code, stdout, stderr } = await upgrade;
-    expect(code, `${stdout}${stderr}`).toBe(0);
-    expect(answers).toContain(404);
-    expect(answers).not.toContain(201);
-    expect(await versions()).toEqual([new36, new36, new36]);
-  });
+      site.write({ version: new36, settings: {} });
+      let ended = false;
+      const upgrade = site.quorate("up", "--yes").finally(() => (ended = true));
+      const answers: (number | undefined)[] = [];
+      const runs = (name: string, release: string): boolean =>
+        site.process(name)?.argv[0]?.includes(`etcd-v${release}/`) === true;
+      while (!ended) {
+        const old = members.findIndex((name) => runs(name, version));
+        if (old >= 0 && members.some((name) => runs(name, new36)))
+          answers.push(await v2("PUT", site.urls()[old]).catch(() => undefined));
+        await new Promise((resolve) => setTimeout(resolve, 100));
+      }
+      const { code, stdout, stderr } = await upgrade;
+      expect(code, `${stdout}${stderr}`).toBe(0);
+      expect(answers).toContain(404);
+      expect(answers).not.toContain(201);
+      expect(await versions()).toEqual([new36, new36, new36]);
+    },
+  );
 });
 
 describe("members that are marked as removed in the v3 store", { timeout: timeoutMs }, () => {
