@@ -4,9 +4,10 @@ import { expect, onTestFinished, test } from "vitest";
 import { readContext } from "../../src/data/backup/fetch.ts";
 import { takeBackup } from "../../src/jobs/backup/take-backup.ts";
 import { everyVersion } from "../support/etcd-binaries.ts";
+import { explores } from "../support/matrix.ts";
 import { BackupSite } from "./site.ts";
 
-test.each(everyVersion)("etcd %s, with authentication", async (version) => {
+test.each(explores ? everyVersion : ["3.4.23", "3.5.30", "3.7.3"])("etcd %s, with authentication", async (version) => {
   const site = await BackupSite.start(version, {
     auth: { roles: { app: [] }, users: { app: { roles: ["app"], certificate: true } } },
   });

@@ -13,12 +13,14 @@ describe("quorate, killed at a boundary while it recovers space", () => {
   beforeAll(() => cluster.start({ "quota-backend-bytes": String(4 << 20) }));
   afterAll(() => cluster.leave());
 
-  test.each(oneOf(5, everyPoint(boundaries)))(
+  // The last point shows that there is no further boundary.
+  test.each(oneOf(5, everyPoint(boundaries + 1)))(
     "continues after boundary %i until the cluster accepts writes",
     async (boundary) => {
       await fillQuota(() => cluster.fill(32, 64));
       await until(async () => (await cluster.members()).some(({ alarms }) => alarms.includes("NOSPACE")));
-      expect((await cluster.killedAt(boundary, "recover-space", "--yes")).code).toBe(255);
+      const first = await cluster.killedAt(boundary, "recover-space", "--yes");
+      expect(first.code, said(first)).toBe(boundary <= boundaries ? 255 : 0);
       const ended = await cluster.quorate("recover-space", "--yes");
       expect(ended.code, said(ended)).toBe(0);
       expect((await cluster.etcdctl("alarm", "list")).trim()).toBe("");
@@ -26,10 +28,4 @@ describe("quorate, killed at a boundary while it recovers space", () => {
       expect((await cluster.quorate("recover-space", "--yes")).stdout).toMatch(/^Nothing to do/);
     },
   );
-
-  test("has no further boundaries", async () => {
-    await fillQuota(() => cluster.fill(32, 64));
-    await until(async () => (await cluster.members()).some(({ alarms }) => alarms.includes("NOSPACE")));
-    expect((await cluster.killedAt(boundaries + 1, "recover-space", "--yes")).code).toBe(0);
-  });
 });
