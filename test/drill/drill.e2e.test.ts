@@ -45,7 +45,7 @@ describe.each(onVersion("3.7.3"))("a drill on etcd %s", (version) => {
     });
     await until(() => !runs(pid), 90_000).finally(() => child.kill("SIGKILL"));
     expect(pidOf(member)).toBe(pid);
-    await until(async () => (await cluster.quorate("health")).code === 0, 90_000);
+    await expect.poll(async () => (await cluster.quorate("health")).code, { timeout: 90_000, interval: 4_000 }).toBe(0);
     expect(pidOf(member)).not.toBe(pid);
     expect((await keys()).length).toBeGreaterThan(1);
     expect(await reports()).toMatchObject([{ verdict: "inconclusive", member, findings: [{ kind: "unfinished" }] }]);
@@ -101,8 +101,13 @@ describe.each(onVersion("3.7.3"))("a drill on etcd %s", (version) => {
     const ended = once(child, "exit");
     await until(() => !runs(pid), 90_000);
     child.kill("SIGSTOP");
-    const hasNoLease = async () => (await cluster.etcdctl("lease", "list").catch(() => "")).includes("found 0 leases");
-    await until(hasNoLease, 90_000).finally(() => child.kill("SIGCONT"));
+    try {
+      await expect
+        .poll(() => cluster.etcdctl("lease", "list"), { timeout: 90_000, interval: 500 })
+        .toContain("found 0 leases");
+    } finally {
+      child.kill("SIGCONT");
+    }
     expect((await ended)[0]).toBe(3);
     const [report] = await reports();
     expect(report?.verdict).toBe("inconclusive");

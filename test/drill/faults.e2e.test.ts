@@ -91,16 +91,20 @@ test("Ctrl-C ends a freeze early, and the report says so", async () => {
   expect([verdict, JSON.stringify(findings)]).toEqual(["inconclusive", expect.stringContaining("was interrupted")]);
 });
 
-test.each([
+const refusals = [
   ["a cut among members that share a network", ["isolate-leader"], "E_DRILL_PLACE"],
   ["the loss of a host without a spare", ["lose-host"], "E_DRILL_PLACE"],
   ["a freeze in one direction", ["freeze-leader", "--one-way"], "E_USAGE"],
   ["--all with a fault", ["kill-leader", "--all"], "E_USAGE"],
   ["a report in place of the cluster file", ["freeze-leader", "--html", "cluster.yaml"], "E_BUNDLE"],
-])("%s is refused", async (_, args, code) => {
+] as const;
+
+test("a drill that cannot run is refused, and leaves no report", async () => {
   const before = await lastReport();
-  const ended = await cluster.quorate("drill", ...args, ...consent);
-  expect([ended.code, ended.stderr], said(ended)).toEqual([1, expect.stringContaining(code)]);
+  for (const [what, args, code] of refusals) {
+    const ended = await cluster.quorate("drill", ...args, ...consent);
+    expect([ended.code, ended.stderr], `${what}: ${said(ended)}`).toEqual([1, expect.stringContaining(code)]);
+  }
   expect(await lastReport()).toEqual(before);
 });
 

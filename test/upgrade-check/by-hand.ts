@@ -3,12 +3,16 @@ import { spawn } from "node:child_process";
 import { closeSync, cpSync, mkdtempSync, openSync, readFileSync, rmSync, writeSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { setTimeout as pause } from "node:timers/promises";
 import { onTestFinished } from "vitest";
 import { execute } from "../lab/execute.ts";
 import { etcdFolder } from "../support/etcd-binaries.ts";
 import { freePorts } from "../support/free-ports.ts";
 import { httpStatus } from "../support/http-status.ts";
 import { until } from "../support/until.ts";
+
+/** Waits with pauses, since each check starts a process or opens a connection. */
+const eventually = (condition: () => Promise<boolean>) => until(async () => (await condition()) || pause(100, false));
 
 type Settings = Record<string, string>;
 
@@ -70,7 +74,7 @@ export class HandMember {
   /** @returns false when it has exited, or TLS keeps it from its peers. /health would be a request of the v2 API. */
   async serves() {
     const hasFailed = () => this.pid === undefined || this.isShutOut();
-    await until(async () => hasFailed() || (await httpStatus(`${this.httpUrl}/version`, undefined)) === 200);
+    await eventually(async () => hasFailed() || (await httpStatus(`${this.httpUrl}/version`, undefined)) === 200);
     return !hasFailed();
   }
 
@@ -141,7 +145,7 @@ export class HandCluster {
     await this.insist("member", "add", member.name, "--learner", `--peer-urls=${member.flags["listen-peer-urls"]}`);
     member.start();
     await member.serves();
-    await until(async () => (await this.memberList()).some((line) => line.includes(` ${member.name},`)));
+    await eventually(async () => (await this.memberList()).some((line) => line.includes(` ${member.name},`)));
     return (await this.memberList()).find((line) => line.includes(` ${member.name},`))?.split(",")[0] ?? "";
   }
 
@@ -169,7 +173,7 @@ export class HandCluster {
 
   /** etcd refuses a change of members for some seconds after a start. */
   async insist(...args: string[]) {
-    await until(async () => (await this.etcdctl(...args)).code === 0);
+    await eventually(async () => (await this.etcdctl(...args)).code === 0);
   }
 
   async memberList() {
