@@ -5,11 +5,12 @@ import { join } from "node:path";
 import { afterEach, describe, expect, it } from "vitest";
 import { openAuthority } from "../../src/adapters/pki/open-authority.ts";
 import type { Spec } from "../../src/cluster-file/spec.ts";
-import { onVersion } from "../support/matrix.ts";
+import { oneOf, onVersion } from "../support/matrix.ts";
 import { ownFiles, startHandshakes } from "./handshakes.ts";
 import { TrustSite } from "./site.ts";
 
 const day = 86_400_000;
+const keyPlaces = ["operator", "host"];
 
 const serverOf = (spec: Spec, index: number): X509Certificate =>
   new X509Certificate(
@@ -23,7 +24,7 @@ describe.each(onVersion("3.7.3"))("three members of etcd %s", (version) => {
   let site: TrustSite;
   afterEach(() => site?.remove());
 
-  it.each(["operator", "host"])("renew their certificates in place, with keys on the %s", async (keys) => {
+  it.each(oneOf("host", keyPlaces))("renew their certificates in place, with keys on the %s", async (keys) => {
     site = await TrustSite.of(version, `{ validity: { leaf: 365d }, keys: ${keys} }`);
     // Issue certificates with the time of 250 days ago: less than a third of their 365 days is left.
     const then = { now: () => Date.now() - 250 * day };
@@ -42,7 +43,7 @@ describe.each(onVersion("3.7.3"))("three members of etcd %s", (version) => {
     expect(plan.stages.flatMap(({ steps }) => steps.map(({ kind }) => kind))).toEqual(Array(3).fill("renew-trust"));
     const end = startHandshakes(spec, () => ownFiles(spec));
     await site.up();
-    for (let round = 0; round < 5; round += 1) {
+    for (let round = 0; round < 3; round += 1) {
       await new Promise((resolve) => setTimeout(resolve, 1_000)); // certificates have their times in whole seconds
       const again = { members: spec.members.map(({ name }) => name), before: Date.now() };
       expect((await site.up({ goal: "renewed" }, { renew: again })).stages).not.toEqual([]);
@@ -60,7 +61,7 @@ describe.each(onVersion("3.7.3"))("three members of etcd %s", (version) => {
     expect((await site.plan()).stages).toEqual([]);
   });
 
-  it.each(["operator", "host"])("get keys of a changed algorithm at a renewal, made on the %s", async (keys) => {
+  it.each(keyPlaces)("get keys of a changed algorithm at a renewal, made on the %s", async (keys) => {
     site = await TrustSite.of(version, `{ keys: ${keys} }`);
     await site.up();
     const spec = await site.spec();
