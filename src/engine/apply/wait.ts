@@ -19,8 +19,8 @@ import { reachableHost } from "../observe/observation.ts";
 import { clientFailure, isPastHope, unknownReadiness } from "./client-outcome.ts";
 import { unmetInWords } from "./unmet-in-words.ts";
 
-/** Milliseconds between two checks over the network: 2 per cent of the time waited so far, within 5 and 1,000. */
-const networkPause = (waited: number): number => Math.min(1_000, Math.max(5, waited / 50));
+/** Milliseconds between two checks over the network: 5 per cent of the time waited so far, within 10 and 1,000. */
+const networkPause = (waited: number): number => Math.min(1_000, Math.max(10, waited / 20));
 /** Milliseconds between two observations of a host, each of which needs a round trip. */
 const hostPause = 1_000;
 /** The same when only the host can show the effect: 5 per cent of the time waited so far, within 100 and 1,000. */
@@ -75,7 +75,7 @@ export async function waitForGuard(step: Step, before: Facts, waiting: Waiting):
       const site = { spec: watcher.spec, world };
       if (hasHosts(site) && (await hasLastingCause(site.spec, site.world))) break;
     }
-    const pause = Math.min(1_000, 4 * networkPause(world.clock.elapsed() - started));
+    const pause = Math.min(1_000, 2 * networkPause(world.clock.elapsed() - started));
     await world.clock.sleep(isClientStep(step) ? clientPause : pause);
   }
   if (refusal !== undefined)
