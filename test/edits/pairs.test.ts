@@ -3,7 +3,7 @@
  * @module-tag slow
  */
 import { describe, expect, test } from "vitest";
-import { seed } from "../support/matrix.ts";
+import { explores, seed } from "../support/matrix.ts";
 import { drawnCase, localEdits, singlesOf } from "./cases.ts";
 import { overlap, type Edit } from "./edit.ts";
 import { FakeSite, fileOnHosts, type Answer } from "./fake-site.ts";
@@ -24,6 +24,9 @@ const table: readonly Edit[] = [...localEdits, ...hostEdits]
     on: Object.fromEntries(Object.entries(one.on).filter(([base]) => fakeBases.includes(base))),
   }))
   .filter(({ quiet }) => quiet === undefined);
+
+/** The seed chooses one in so many combinations. */
+const stride = explores ? 3 : 7;
 
 const singles = singlesOf(table);
 
@@ -60,9 +63,8 @@ describe.for(singles)("$id", { timeout: 300_000 }, ({ id, base, edits, end }) =>
     if (id === "users:no-auth") return expect(site).toBeUndefined();
     if (site === undefined) return expect(end).not.toBe("done");
     const unchanged = await site.answerTo(after);
-    // The seed chooses a third of all combinations.
     const others = table
-      .filter((_, index) => (index + table.indexOf(edits[0]!) + seed) % 3 === 0)
+      .filter((_, index) => (index + table.indexOf(edits[0]!) + seed) % stride === 0)
       .filter((one) => base in one.on && !overlap(one, edits[0]!) && !isVoid(one, edits));
     // The manual says that a copy of the CA is never removed.
     const ignored = id.endsWith("ca-copy") || isAnswered(await site.answerTo(before), unchanged) ? [] : ["its removal"];

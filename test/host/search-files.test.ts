@@ -1,4 +1,4 @@
-/** The host's own grep searches bytes. `other-coreutils.test.ts` repeats this with that of BusyBox. */
+/** The host's own grep searches bytes. `lab/other-coreutils` repeats this with that of BusyBox. */
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";

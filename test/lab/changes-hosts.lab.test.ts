@@ -31,19 +31,23 @@ describe("quorate under client load", () => {
   });
   afterAll(() => lab.destroy());
 
-  test("replaces a lost host with another one under the same member name", async () => {
-    const before = await ids();
-    await underLoad(operator, "dead host replaced", async (context) => {
-      await lab.host("etcd-host1").powerLoss();
-      const left = await operator.quorate(["plan"]);
-      expect(left.stdout, "no member is replaced unless the cluster file changes").not.toMatch(/learner|is gone/);
-      await guide.follow(operator, "Another host under the same name", context);
-    });
-    expect(await voters(operator)).toEqual(three);
-    expect((await members(operator)).map(({ host }) => host).sort()).toEqual(["etcd-host0", "etcd-host2", "spare"]);
-    const after = await ids();
-    expect(after.map((id, index) => id === before[index])).toEqual([true, false, true]);
-  });
+  test(
+    "replaces a lost host with another one under the same member name",
+    { tags: ["promise/lost-host"] },
+    async () => {
+      const before = await ids();
+      await underLoad(operator, "dead host replaced", async (context) => {
+        await lab.host("etcd-host1").powerLoss();
+        const left = await operator.quorate(["plan"]);
+        expect(left.stdout, "no member is replaced unless the cluster file changes").not.toMatch(/learner|is gone/);
+        await guide.follow(operator, "Another host under the same name", context);
+      });
+      expect(await voters(operator)).toEqual(three);
+      expect((await members(operator)).map(({ host }) => host).sort()).toEqual(["etcd-host0", "etcd-host2", "spare"]);
+      const after = await ids();
+      expect(after.map((id, index) => id === before[index])).toEqual([true, false, true]);
+    },
+  );
 
   test("keeps the old host out of the cluster when it comes back, and cleans it up", async () => {
     const old = lab.host("etcd-host1");

@@ -1,7 +1,4 @@
-/**
- * One short life of `npm run test:cases -- lives`, with the faults that have done most harm.
- * @module-tag promise/lost-host
- */
+/** One short life of `npm run test:cases -- lives`, with the faults that have done most harm. */
 import { expect, test } from "vitest";
 import { passing } from "../cases/fixed-cases.ts";
 import { lives } from "../cases/kinds/lives.ts";

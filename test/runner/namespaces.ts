@@ -8,7 +8,7 @@ const namespaces = ["--net", "--pid", "--mount-proc", "--kill-child"];
 const withLoopback = ["sh", "-c", 'PATH="$PATH:/usr/sbin:/sbin" ip link set lo up && exec "$@"', "sh"];
 const endsWithRunner = ["setpriv", "--pdeathsig", "KILL"];
 
-const asRoot: Isolate = (argv) => [...endsWithRunner, "unshare", ...namespaces, ...withLoopback, ...argv];
+export const isolateAsRoot: Isolate = (argv) => [...endsWithRunner, "unshare", ...namespaces, ...withLoopback, ...argv];
 
 /** Root of a user namespace sets up the network, and a second such namespace gives the user's own IDs back. */
 const asUser: Isolate = (argv) => {
@@ -20,7 +20,7 @@ export const isRoot = (): boolean => process.getuid?.() === 0;
 
 /** @returns nothing where this user may make no namespaces */
 export function findIsolation(): Isolate | undefined {
-  const isolate = isRoot() ? asRoot : asUser;
+  const isolate = isRoot() ? isolateAsRoot : asUser;
   const [program = "", ...args] = isolate(["true"]);
   return spawnSync(program, args, { stdio: "ignore" }).status === 0 ? isolate : undefined;
 }

@@ -1,13 +1,13 @@
 /**
  * Runs the tests of the hosts' scripts again with the tools of uutils and of BusyBox. The scripts set their own PATH, so
  * links to those tools are mounted over its first directory, in a mount namespace.
- * @module-tag slow
  */
 import { execFileSync, spawnSync } from "node:child_process";
 import { mkdtempSync, rmSync, symlinkSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
+import { isolateAsRoot } from "../runner/namespaces.ts";
 import { needProgram } from "../support/programs.ts";
 
 const tools =
@@ -38,10 +38,8 @@ const files = [
   "host/static-pod-start",
 ].map((name) => `test/${name}.test.ts`);
 
-const asRoot = ["--mount"];
-const asUser = ["--mount", "--map-current-user", "--keep-caps"];
-const inNamespace = `mount --bind "$0" /usr/local/sbin && export PATH="/usr/local/sbin:$PATH" &&
-  exec setpriv --inh-caps=-all --ambient-caps=-all "$@"`;
+/** The shell stays, since the first process of a namespace must collect orphans. */
+const withLinks = `mount --bind "$0" /usr/local/sbin && PATH="/usr/local/sbin:$PATH" "$@"; exit`;
 
 test.each([
   ["uutils", process.env["QUORATE_TEST_UUTILS"] ?? needProgram("coreutils"), "--help"],
@@ -58,8 +56,8 @@ test.each([
 
   const vitest = ["npx", "vitest", "run", "--project=unit", "--maxWorkers=1", "--testTimeout=120000", ...files];
   const { PATH, HOME, NODE_COMPILE_CACHE } = process.env;
-  const flags = process.getuid?.() === 0 ? asRoot : asUser;
-  const { status, stdout, stderr } = spawnSync("unshare", [...flags, "sh", "-c", inNamespace, links, ...vitest], {
+  const [command = "", ...args] = isolateAsRoot(["sh", "-c", withLinks, links, ...vitest]);
+  const { status, stdout, stderr } = spawnSync(command, args, {
     cwd: join(import.meta.dirname, "../.."),
     env: { PATH, HOME, NODE_COMPILE_CACHE, TMPDIR: tmpdir(), NO_COLOR: "1" },
     encoding: "utf8",
