@@ -9,7 +9,7 @@ import { buildByKubelet } from "./by-kubelet.ts";
 import { buildByRow, type Row } from "./by-row.ts";
 import { containers, rows, staticPods } from "./rows.ts";
 import { needClients } from "../recovery/real-clients.ts";
-import { createLab, type Lab } from "./lab.ts";
+import { createLab, tutorialHosts, type Lab } from "./lab.ts";
 import { Operator, said } from "./operator.ts";
 
 const byRow =
@@ -26,7 +26,8 @@ describe.each(Object.entries(supervisors))("%s", (name, build) => {
   let lab: Lab;
   let operator: Operator;
   beforeAll(async () => {
-    lab = await createLab({ containers: true });
+    // The manifests of the static pods name three members.
+    lab = await createLab({ containers: true, hosts: tutorialHosts.slice(0, name === staticPods ? 3 : 1) });
     operator = await Operator.of(lab);
     await rm(operator.file);
     const addresses = lab.hosts.map(({ address }) => address);

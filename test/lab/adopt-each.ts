@@ -1,6 +1,6 @@
 /**
- * Tests for each common layout of members: adopt the cluster, change a setting, upgrade, and undo the upgrade. The first
- * change gives every layout quorate's unit and programs, so the fixed sets go on from there with only one of them.
+ * Tests for the common layouts of members: adopt the cluster, change a setting, upgrade, and undo the upgrade. The first
+ * change gives every layout quorate's unit and programs, so the fixed sets go on from there with only one cluster.
  */
 import { readFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
@@ -12,17 +12,29 @@ import { buildByRow, type Row } from "./by-row.ts";
 import { nothingToDo, underLoad } from "./change.ts";
 import { createLab, tutorialHosts, type Lab } from "./lab.ts";
 import { Operator, said } from "./operator.ts";
+import { withPeers } from "./rows.ts";
 
 export const trust = ["--cacert", "ca.pem", "--cert", "etcd.pem", "--key", "etcd-key.pem"];
 
-/** Tests each row in a separate lab. @param upgraded the row that is upgraded under load in the fixed sets too */
-export function adoptEach(rows: Readonly<Record<string, Row>>, upgraded?: string): void {
-  if (upgraded !== undefined && rows[upgraded] === undefined) throw new Error(`there is no row "${upgraded}"`);
-  describe.each(Object.entries(rows))("%s", (title, row) => {
+/**
+ * Tests each row on one member, except those of `withPeers`. An exploration gives every row three members, and upgrades
+ * them.
+ */
+export function adoptEach(rows: Readonly<Record<string, Row>>): void {
+  for (const [title, row] of Object.entries(rows)) {
+    if (explores) adoptLayout(title, row, { isUpgraded: true });
+    else if (!withPeers.flat().includes(title)) adoptLayout(title, row, { isSingle: true });
+  }
+}
+
+/** Tests a layout in a lab of its own. An upgraded one is changed while clients write. */
+export function adoptLayout(title: string, row: Row, { isSingle = false, isUpgraded = false }): void {
+  describe(title, () => {
     let lab: Lab;
     let operator: Operator;
     beforeAll(async () => {
-      lab = await createLab({ resolves: true, hosts: [...tutorialHosts, ...(row.more ?? [])] });
+      const hosts = isSingle ? tutorialHosts.slice(0, 1) : [...tutorialHosts, ...(row.more ?? [])];
+      lab = await createLab({ resolves: true, hosts });
       operator = await Operator.of(lab);
       await rm(operator.file);
       const names = lab.hosts.flatMap(({ name, address, ipv6 }) => (row.dials === "names" ? [name] : [address, ipv6]));
@@ -43,7 +55,7 @@ export function adoptEach(rows: Readonly<Record<string, Row>>, upgraded?: string
       expect([0, 3], said(advise)).toContain(advise.code);
     });
 
-    if (explores || title === upgraded)
+    if (isUpgraded)
       test("changes a setting, upgrades, and undoes the upgrade while clients are connected", changesUnderLoad);
     else test("changes a setting, and keeps its keys", changesIdle);
 
@@ -53,7 +65,7 @@ export function adoptEach(rows: Readonly<Record<string, Row>>, upgraded?: string
       expect(put.code, said(put)).toBe(0);
       const changed = (await readFile(operator.file, "utf8")).replace("snapshot-count: 5000", "snapshot-count: 6000");
       await writeFile(operator.file, `${changed}release: { sources: [given], from: ${operator.etcd} }\n`);
-      const up = await operator.quorate(["up", "--yes"]);
+      const up = await operator.quorate(["up", "--yes", ...(isSingle ? ["--accept-downtime"] : [])]);
       expect(up.code, said(up)).toBe(0);
       for (const host of lab.hosts) expect(await host.must("pgrep -ax etcd")).toContain("--snapshot-count=6000");
       expect((await etcdctl(["get", "/kept", "--print-value-only"])).stdout).toBe("before the change\n");

@@ -1,4 +1,4 @@
-/** Members that are configured in different ways, and two clusters on the same hosts. */
+/** Members that are configured in different ways, and two clusters on the same host. */
 import { copyFile, readFile, rm, writeFile } from "node:fs/promises";
 import { basename, join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
@@ -7,7 +7,7 @@ import { tutorialCertificates } from "./by-hand.ts";
 import { buildByRow } from "./by-row.ts";
 import { settings, twoClusters } from "./rows.ts";
 import type { Ended } from "./execute.ts";
-import { createLab, type Lab } from "./lab.ts";
+import { createLab, tutorialHosts, type Lab } from "./lab.ts";
 import { Operator, said } from "./operator.ts";
 
 adoptEach(settings);
@@ -20,10 +20,11 @@ describe(twoClusters, () => {
     expect(ended.code, said(ended)).toBe(0);
     return ended;
   };
+  let adoptedMain: string;
   const adopt = (unit: string): string[] => ["adopt", "10.64.3.7", "--ssh-user", "root", ...trust, "--unit", unit];
 
   beforeAll(async () => {
-    lab = await createLab();
+    lab = await createLab({ hosts: tutorialHosts.slice(0, 1) });
     const addresses = lab.hosts.map(({ address }) => address);
     const certificates = await tutorialCertificates(lab.folder, addresses);
     for (const [cluster, ports] of [
@@ -48,6 +49,7 @@ describe(twoClusters, () => {
     expect(said(again)).toContain("E_ADOPT_NAME");
     await quorate("events", ...adopt("etcd-events"), "--name", "events", "--yes");
     for (const cluster of ["main", "events"]) await quorate(cluster, "plan");
+    adoptedMain = await readFile((operators["main"] as Operator).file, "utf8");
   });
 
   test("are changed one at a time", async () => {
@@ -55,10 +57,19 @@ describe(twoClusters, () => {
       const { file, etcd } = operators[cluster] as Operator;
       const text = (await readFile(file, "utf8")).replace("snapshot-count: 5000", "snapshot-count: 6000");
       await writeFile(file, `${text}release: { sources: [given], from: ${etcd} }\n`);
-      await quorate(cluster, "up", "--yes");
+      await quorate(cluster, "up", "--yes", "--accept-downtime");
     }
     const planned = [await quorate("main", "plan"), await quorate("events", "plan")];
     expect(planned.map(({ code }) => code)).toEqual([0, 0]);
+  });
+
+  test("get the adopted cluster file back when their first change is undone", async () => {
+    const main = operators["main"] as Operator;
+    const { runs } = await main.json<{ runs: { run: string; command: string }[] }>(["log"]);
+    const run = runs.find(({ command }) => command.startsWith("quorate up"))?.run ?? "";
+    await quorate("main", "undo", run, "--yes", "--accept-downtime");
+    expect(await readFile(main.file, "utf8")).toBe(adoptedMain);
+    await quorate("main", "plan");
   });
 
   test("are independent: one still works after the other was destroyed", async () => {

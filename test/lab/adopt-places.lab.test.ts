@@ -2,4 +2,4 @@
 import { adoptEach } from "./adopt-each.ts";
 import { places } from "./rows.ts";
 
-adoptEach(places, "everything below `/opt/etcd` (`bin`, `cfg`, `data`, `ssl`)");
+adoptEach(places);

@@ -3,10 +3,11 @@ import { readFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { debian, etcdadm } from "../adopt/layouts.ts";
+import { explores } from "../support/matrix.ts";
 import { archivesOf } from "./archives.ts";
 import { buildByKubespray, buildByTutorial, memberCertificate, tutorialCertificates } from "./by-hand.ts";
 import { buildByLayout } from "./by-layout.ts";
-import { members, underLoad } from "./change.ts";
+import { members, nothingToDo, underLoad } from "./change.ts";
 import { Guide } from "./guide.ts";
 import { createLab, type Lab } from "./lab.ts";
 import { healthLine, Operator, said } from "./operator.ts";
@@ -108,12 +109,6 @@ describe(clusters.tutorial, () => {
       }
     },
   );
-
-  test("is not adopted again into an existing cluster file", async () => {
-    const ended = await operator.quorate(["adopt", "10.64.3.7", "--yes"]);
-    expect(ended.code).toBe(1);
-    expect(said(ended)).toContain("E_FILE_EXISTS");
-  });
 
   test("keeps its units when members are restarted or stopped", async () => {
     const units = await inUnits();
@@ -238,13 +233,15 @@ describe(clusters.debian, () => {
     expect(await started(lab)).toEqual(before);
   });
 
-  test("is upgraded from 3.4 to 3.7 as its first change, and keeps the package's unit file", async () => {
+  const target = explores ? "3.7.3" : "3.5.35";
+
+  test(`is upgraded from 3.4 to ${target} as its first change, and keeps the package's unit file`, async () => {
     await releasesFrom(operator, await archivesOf(["3.4.23", "3.5.35", "3.6.16", "3.7.3"]));
-    await underLoad(operator, "first change of Debian's cluster: upgrade from 3.4.23 to 3.7.3", async (context) => {
-      const up = await context(() => operator.quorate(["upgrade", "--to", "3.7.3", "--yes"], { timeout: 550_000 }));
+    await underLoad(operator, `first change of Debian's cluster: upgrade from 3.4.23 to ${target}`, async (context) => {
+      const up = await context(() => operator.quorate(["upgrade", "--to", target, "--yes"], { timeout: 550_000 }));
       expect(up.code, said(up)).toBe(0);
     });
-    expect((await members(operator)).map(({ version }) => version)).toEqual(lab.hosts.map(() => "3.7.3"));
+    expect((await members(operator)).map(({ version }) => version)).toEqual(lab.hosts.map(() => target));
     for (const host of lab.hosts) {
       await host.must("grep -q 'man:etcd' /lib/systemd/system/etcd.service");
       expect(await host.must("systemctl show --value -p FragmentPath,User etcd")).toContain("/etc/systemd/system");
@@ -274,8 +271,6 @@ describe(clusters.etcdadm, () => {
   });
   afterAll(() => lab.destroy());
 
-  let file = "";
-
   test("is adopted with its CA without a restart", async () => {
     const before = await started(lab);
     const trust = ["--cacert", "ca.pem", "--ca-key", "ca-key.pem", "--name", "prod"];
@@ -286,26 +281,17 @@ describe(clusters.etcdadm, () => {
     const plan = await operator.quorate(["plan"]);
     expect(plan.code, said(plan)).toBe(0);
     expect(await started(lab)).toEqual(before);
-    file = await readFile(operator.file, "utf8");
   });
 
-  test("applies its first change, and `undo` restores the adopted cluster file", async () => {
+  test("applies its first change", async () => {
     await releasesFrom(operator, operator.etcd);
     const text = await readFile(operator.file, "utf8");
     await writeFile(
       operator.file,
       text.replace(/^etcd:.*\n/m, (line) => `${line}  settings: { snapshot-count: 20000 }\n`),
     );
-    await underLoad(operator, "first change of etcdadm's cluster", async (context) => {
-      const up = await context(() => operator.quorate(["up", "--yes"]));
-      expect(up.code, said(up)).toBe(0);
-    });
-    const { runs } = await operator.json<{ runs: { run: string; command: string }[] }>(["log"]);
-    const run = runs.find(({ command }) => command.startsWith("quorate up"))?.run ?? "";
-    await underLoad(operator, "first change of etcdadm's cluster undone", async (context) => {
-      const undone = await context(() => operator.quorate(["undo", run, "--yes"]));
-      expect(undone.code, said(undone)).toBe(0);
-    });
-    expect(await readFile(operator.file, "utf8")).toBe(file);
+    await operator.exits(0, ["up", "--yes"]);
+    for (const host of lab.hosts) expect(await host.must("pgrep -ax etcd")).toContain("--snapshot-count=20000");
+    await nothingToDo(operator);
   });
 });

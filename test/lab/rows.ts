@@ -145,6 +145,22 @@ export const settings: Rows = {
   },
 };
 
+/** Titles of the rows that are tested with several members. Those of a group vary different things, and share a cluster. */
+export const withPeers: readonly (readonly string[])[] = [
+  ["everything below `/opt/etcd` (`bin`, `cfg`, `data`, `ssl`)", "a proxy in the unit's environment"],
+  [
+    "a unit of another name on each host",
+    "hosts that were cloned, with the same machine ID",
+    "IPv6 addresses",
+    "a discovery URL that is left from the start",
+  ],
+  [
+    "host names with TLS, and a unit of `Type=simple`",
+    "`enable-v2` in a configuration file, and certificates of an intermediate CA",
+  ],
+  ["four members, each with four client URLs", "`--auto-tls` beside certificates, which etcd passes over"],
+];
+
 export const rows: Rows = {
   ...{ ...places, ...starts, ...urls, ...settings },
   [twoClusters]: { outcome: "taken over one by one, and changed", saidBy: ["name", "service.unit"] },
