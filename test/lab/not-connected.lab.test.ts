@@ -2,6 +2,7 @@
 import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { explores } from "../support/matrix.ts";
 import { leadBy } from "./change.ts";
 import { must } from "./execute.ts";
 import type { LabHost } from "./host.ts";
@@ -11,6 +12,8 @@ import { healthLine, Operator, said } from "./operator.ts";
 
 interface Cause {
   readonly label: string;
+  /** The fixed sets have one cause for each direction, and one that needs the logs of both ends. */
+  readonly isFixed?: true;
   cause(host: LabHost): Promise<void>;
   cure(host: LabHost): Promise<void>;
   /** What the error message must contain. */
@@ -64,6 +67,7 @@ describe("the first restarted member gets its earlier settings back, and no othe
   const causes: readonly Cause[] = [
     {
       label: "its environment has a proxy",
+      isFixed: true,
       cause: async (host) => {
         await dropIn(host, ["UnsetEnvironment=", "Environment=HTTPS_PROXY=http://10.64.3.8:3128"]);
       },
@@ -78,6 +82,7 @@ describe("the first restarted member gets its earlier settings back, and no othe
     },
     {
       label: "the others' new connections to it are dropped",
+      isFixed: true,
       cause: async (host) => void (await dropNew(host, "input")),
       cure: async (host) => void (await allow(host)),
       reported: [/etcd-host1 → etcd-host0/, /etcd-host2 → etcd-host0/, /firewalls and routes/],
@@ -94,6 +99,7 @@ describe("the first restarted member gets its earlier settings back, and no othe
     },
     {
       label: "it dials from an address that its certificate lacks",
+      isFixed: true,
       async cause(host) {
         const device = /dev (\S+)/.exec(await host.must("ip route get 10.64.3.8"))?.[1] ?? "";
         await dropIn(host, [
@@ -130,7 +136,9 @@ describe("the first restarted member gets its earlier settings back, and no othe
   });
   afterAll(() => lab.destroy());
 
-  test.each(causes.map((one) => [one.label, one] as const))("%s", async (_, { cause, cure, reported }) => {
+  const tried = causes.filter(({ isFixed }) => explores || isFixed);
+
+  test.each(tried.map((one) => [one.label, one] as const))("%s", async (_, { cause, cure, reported }) => {
     await leadBy(operator, "etcd-host2");
     const first = lab.host("etcd-host0");
     const [, ...before] = await pids();
