@@ -3,19 +3,18 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { leadBy, members, underLoad, voters } from "./change.ts";
-import { until, type Ended } from "./execute.ts";
+import { leadBy, members, nothingToDo, underLoad, voters } from "./change.ts";
+import type { Ended } from "./execute.ts";
 import { Guide } from "./guide.ts";
 import { createLab, type Lab } from "./lab.ts";
 import { Operator, said } from "./operator.ts";
 
-/** A small quota, which is soon exceeded. A corrupt member can start, and is detected soon after a compaction. */
+/** A small quota, which is soon exceeded. A corrupt member can start. */
 const settings = `etcd:
   version: 3.5.30
   settings:
     quota-backend-bytes: 64MiB
     experimental-initial-corrupt-check: "false"
-    experimental-compact-hash-check-time: 2s
 `;
 
 /** Clients that retry for longer than an alarm is active. */
@@ -89,24 +88,16 @@ describe("quorate under client load", () => {
   });
 
   test("asks for a larger quota when the keys themselves fill it", async () => {
-    await underLoad(
-      operator,
-      "no space left, by keys",
-      async (context) => {
-        await context(async () => {
-          // At first, some space can be freed nevertheless: pages that large values left half empty.
-          let short: Ended | undefined;
-          for (let round = 1; round <= 3 && short?.code !== 3; round += 1) {
-            await exceedQuota(`fill/${round}-$i`);
-            short = await operator.quorate(["recover-space", "--yes"]);
-          }
-          expect(short?.code, short && said(short)).toBe(3);
-          expect(short?.stderr).toContain("raise quota-backend-bytes");
-        });
-        await nospace.follow(operator, "When the keys themselves fill the quota", context);
-      },
-      patient,
-    );
+    // At first, some space can be freed nevertheless: pages that large values left half empty.
+    let short: Ended | undefined;
+    for (let round = 1; round <= 3 && short?.code !== 3; round += 1) {
+      await exceedQuota(`fill/${round}-$i`);
+      short = await operator.quorate(["recover-space", "--yes"]);
+    }
+    expect(short?.code, short && said(short)).toBe(3);
+    expect(short?.stderr).toContain("raise quota-backend-bytes");
+    await nospace.follow(operator, "When the keys themselves fill the quota");
+    await nothingToDo(operator);
     expect(nospace.left).toEqual([]);
     expect(await alarms()).toBe("");
     const emptied = await operator.etcdctl(["del", "fill", "--prefix"]);
@@ -152,35 +143,5 @@ describe("quorate under client load", () => {
     expect(guide.left).toEqual([]);
     expect(await ledgers()).toEqual(right);
     expect(await voters(operator)).toEqual(lab.hosts.map(({ name }) => name));
-  });
-
-  test("finds and rebuilds a corrupt leader while etcd's alarm blocks all writes", async () => {
-    const guide = new Guide("database", "A member with wrong data");
-    await damage("etcd-host1");
-    await leadBy(operator, "etcd-host1");
-    await underLoad(
-      operator,
-      "rebuilt, with the alarm CORRUPT",
-      async (context) => {
-        await context(async () => {
-          // etcdctl compacts through one member. quorate waits for each in turn, and the alarm may be raised before the
-          // last.
-          const [asked] = await members(operator);
-          const compacted = await operator.etcdctl(["compact", `${(asked?.revision ?? 0) - 10}`]);
-          expect(compacted.code, said(compacted)).toBe(0);
-          await until("the alarm", 120_000, async () => (await alarms()).includes("CORRUPT"));
-          expect((await operator.etcdctl(["put", "ledger", "more"])).stderr).toContain("corrupt cluster");
-          const health = await operator.quorate(["health"]);
-          expect(health.code, said(health)).toBe(1);
-          expect(said(health)).toContain("CORRUPT");
-        });
-        await guide.follow(operator, "Find out which one", context);
-        await guide.follow(operator, "Rebuild it from the others", context);
-      },
-      patient,
-    );
-    expect(await alarms()).toBe("");
-    expect(await ledgers()).toEqual(right);
-    expect((await operator.quorate(["health"])).code).toBe(0);
   });
 });

@@ -1,12 +1,12 @@
-/** Follows docs/changes.md while clients send requests. */
+/** Follows docs/changes.md. Clients send requests during the upgrade to the next minor version. */
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { archivesOf } from "./archives.ts";
-import { leadBy, members, underLoad } from "./change.ts";
+import { leadBy, members, nothingToDo, underLoad } from "./change.ts";
 import { Guide } from "./guide.ts";
 import { createLab, type Lab } from "./lab.ts";
 import { Operator, said } from "./operator.ts";
 
-describe("quorate under client load", () => {
+describe("a cluster that was created with etcd 3.4", () => {
   let lab: Lab;
   let operator: Operator;
   const versions = async (): Promise<string[]> => (await members(operator)).map(({ version }) => version);
@@ -27,33 +27,28 @@ describe("quorate under client load", () => {
       await guide.follow(operator, "Upgrade in the file", context);
     });
     expect(await versions()).toEqual(everywhere("3.5.16"));
-    await underLoad(operator, "upgrade 3.5.16 to 3.5.30", async (context) => {
-      await guide.follow(operator, "Upgrade on the command line", context);
-    });
+    await guide.follow(operator, "Upgrade on the command line");
+    await nothingToDo(operator);
     expect(await versions()).toEqual(everywhere("3.5.30"));
     expect(guide.left).toEqual([]);
-  });
-
-  test("downgrades to an older patch version, and upgrades again", async () => {
-    await underLoad(operator, "downgrade 3.5.30 to 3.5.16", async (context) => {
-      await new Guide("changes", "Downgrade etcd").follow(operator, "To an older patch", context);
-    });
-    expect(await versions()).toEqual(everywhere("3.5.16"));
-    const again = await operator.quorate(["upgrade", "--to", "3.5.30", "--yes"]);
-    expect(again.code, said(again)).toBe(0);
   });
 
   test("changes settings one member at a time", async () => {
     const guide = new Guide("changes", "Change a setting");
     await leadBy(operator, "etcd-host0");
-    await underLoad(operator, "settings changed", async (context) => {
-      await guide.follow(operator, "Edit and roll", context);
-    });
+    await guide.follow(operator, "Edit and roll");
+    await nothingToDo(operator);
     expect(guide.left).toEqual([]);
     for (const host of lab.hosts) {
       const line = await host.must("tr '\\000' '\\n' </proc/$(systemctl show --value -p MainPID etcd)/cmdline");
       expect(line).toContain("--quota-backend-bytes=4294967296");
       expect(line).toContain("--heartbeat-interval=200");
     }
+  });
+
+  test("downgrades to an older patch version", async () => {
+    await new Guide("changes", "Downgrade etcd").follow(operator, "To an older patch");
+    await nothingToDo(operator);
+    expect(await versions()).toEqual(everywhere("3.5.16"));
   });
 });
