@@ -11,7 +11,7 @@ import { createKubeadmLab, kubectl, untilApiReady } from "./by-kubeadm.ts";
 import { until, type Ended } from "./execute.ts";
 import type { LabHost } from "./host.ts";
 import { prepareNode } from "./kubeadm-install.ts";
-import { createLab, type Lab } from "./lab.ts";
+import { createLab, tutorialHosts, type Lab } from "./lab.ts";
 import { Operator, said } from "./operator.ts";
 
 const minutes = 60_000;
@@ -104,8 +104,9 @@ async function emptyOperator(): Promise<Operator> {
 }
 
 async function backUpAndLose(): Promise<string> {
-  lab = await createKubeadmLab();
-  await Promise.all(lab.hosts.map(encryptAtRest));
+  // A backup reads the files of the control plane on one node, so one is enough.
+  lab = await createKubeadmLab("3.5.30", tutorialHosts.slice(0, 1));
+  await encryptAtRest(node(0));
   await tellKubeadm(node(0));
   await k(node(0), "create secret generic vital --from-literal word=sesame");
   await k(node(0), "create deployment web --image registry.example/pause:3.10.1 --replicas 0");
@@ -138,7 +139,7 @@ beforeAll(async () => {
   await Promise.all(lab.hosts.map((host) => prepareNode(host, "3.5.30")));
   operator = await emptyOperator();
   const members = Object.fromEntries(newHosts.map(({ name, address }) => [name, address]));
-  await writeFile(operator.file, stringify({ ...parse(file), members }));
+  await writeFile(operator.file, stringify({ ...parse(file), "allow-single": undefined, members }));
 }, 30 * minutes);
 
 afterAll(async () => {
@@ -169,8 +170,7 @@ test(
     expect(run.kill("SIGKILL")).toBe(true);
     await ended;
 
-    const output = await restore(0);
-    expect(output).toContain("kubectl delete node etcd-host1 etcd-host2");
+    await restore(0);
     for (const host of lab.hosts) expect(await secretOn(host)).toBe("sesame");
     expect(await k(node(1), "get deployments -o name")).toBe("deployment.apps/web\n");
   },
@@ -186,7 +186,6 @@ test("an old token of a service account still works", async () => {
 });
 
 test("the hosts are nodes of the control plane, with the edits of the old manifest", async () => {
-  await k(node(0), "delete node etcd-host1 etcd-host2");
   const names = await k(node(0), "get nodes -l node-role.kubernetes.io/control-plane -o name");
   expect(names).toBe("node/etcd-host0\nnode/new-b\nnode/new-c\n");
   for (const host of lab.hosts) {

@@ -33,7 +33,7 @@ beforeAll(async () => {
 afterAll(() => lab?.destroy());
 
 /** On a busy machine, kubelet needs minutes to bring an API server back. */
-const eventually = <T>(read: () => T | Promise<T>) => expect.poll(read, { timeout: 300_000, interval: 1_000 });
+const eventually = <T>(read: () => T | Promise<T>) => expect.poll(read, { timeout: 300_000, interval: 4_000 });
 
 /** Whatever the exit code is. */
 async function answer<T>(...args: string[]): Promise<T> {

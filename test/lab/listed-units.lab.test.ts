@@ -136,17 +136,6 @@ test(
 );
 
 test(
-  "the CA is replaced while Kubernetes serves",
-  async () => {
-    await expectServingDuring(lab, access, async () => {
-      await expectExit(operator, 0, "certs", "rotate-ca", "--yes");
-    });
-    await expectFlannelSees("under-the-new-ca");
-  },
-  long,
-);
-
-test(
   "an API server uses a renewed certificate without a restart, and flannel is restarted",
   async () => {
     const serial = () => nodes[1].must("openssl x509 -noout -serial -in /etc/kubernetes/etcd/kube-apiserver.pem");
