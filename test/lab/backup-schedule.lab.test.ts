@@ -3,7 +3,6 @@ import { mkdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
 import type { BackupState } from "../../src/index.ts";
-import { until } from "./execute.ts";
 import { createLab, tutorialHosts } from "./lab.ts";
 import { installQuorate } from "./operator-machine.ts";
 import { said } from "./operator.ts";
@@ -24,14 +23,14 @@ await host.must("chown -R ops: /home/ops");
 const asUser = "runuser -u ops -- env XDG_RUNTIME_DIR=/run/user/$(id -u ops)";
 const quorate = (args: string, as = asUser) => host.exec(`cd '${folder}' && ${as} ${program} ${args}`);
 const prints = (text: string, args: string, as?: string) =>
-  expect.poll(async () => said(await quorate(args, as)), { timeout: 120_000, interval: 300 }).toContain(text);
+  expect.poll(async () => said(await quorate(args, as)), { timeout: 120_000, interval: 2_000 }).toContain(text);
 
 async function moreProvenBackups(count: number): Promise<void> {
   const proven = async (): Promise<number> =>
     (JSON.parse((await quorate("backups --json")).stdout) as BackupState).backups.filter(({ provenAt }) => provenAt)
       .length;
   const enough = (await proven()) + count;
-  await until("the timer's backups", 180_000, async () => (await proven()) >= enough);
+  await expect.poll(proven, { timeout: 180_000, interval: 4_000 }).toBeGreaterThanOrEqual(enough);
 }
 
 test("a timer of the system takes backups as the owner of the records, also after a reboot and a failure", async () => {
@@ -95,7 +94,7 @@ test("a timer requests the ping, whose URL is only in service.env", async () => 
     echo BACKUP_PING=http://127.0.0.1:8099/secret-word | install -o ops -m 600 /dev/stdin .quorate/lab/service.env`);
   await prints("is healthy", "up --yes");
   await prints("quorate-backup-lab.timer is enabled and active", "backup schedule", "");
-  await until("the ping", 180_000, async () => (await host.must("cat /run/pings")).includes("/secret-word"));
+  await expect.poll(() => host.must("cat /run/pings"), { timeout: 180_000, interval: 1_000 }).toContain("/secret-word");
   const visible = await host.must("systemctl cat quorate-backup-lab.service; journalctl -u quorate-backup-lab.service");
   expect(visible).not.toContain("secret-word");
   await prints("Removed the system unit quorate-backup-lab.timer.", "backup schedule --remove", "");

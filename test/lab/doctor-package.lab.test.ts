@@ -8,19 +8,19 @@ import { commandsIn } from "../harness/advice/commands.ts";
 import type { Setting } from "../doctor/trials/trial.ts";
 import { etcdFolder } from "../support/etcd-binaries.ts";
 import { configure, installPackage } from "./by-package.ts";
-import { must, until } from "./execute.ts";
+import { must } from "./execute.ts";
 import { partition } from "./faults.ts";
 import type { LabHost } from "./host.ts";
-import { createLab } from "./lab.ts";
+import { createLab, tutorialHosts } from "./lab.ts";
 import { Operator, said } from "./operator.ts";
 import { inside, namespaceOf } from "./network.ts";
 
 async function installed({ version, atEnd }: Setting, size = 3) {
-  const lab = await createLab();
+  const lab = await createLab({ hosts: tutorialHosts.slice(0, size) });
   atEnd(() => lab.destroy());
   const operator = await Operator.of(lab, { version });
   rmSync(operator.file);
-  const hosts = lab.hosts.slice(0, size);
+  const { hosts } = lab;
   await Promise.all(hosts.map((host) => installPackage(host, version)));
   const shell = labShell(operator, version);
   const first = lab.host("etcd-host0");
@@ -47,7 +47,7 @@ async function installed({ version, atEnd }: Setting, size = 3) {
 }
 
 const untilLogged = (host: LabHost, text: string): Promise<void> =>
-  until(`${host.name} logs ${text}`, 60_000, async () => (await host.must("journalctl -u etcd -o cat")).includes(text));
+  expect.poll(() => host.must("journalctl -u etcd -o cat"), { timeout: 60_000, interval: 1_000 }).toContain(text);
 
 runTrials([
   ...[1, 2].map((lost) => ({
