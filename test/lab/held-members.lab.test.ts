@@ -3,6 +3,7 @@ import { mkdirSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { etcdFolder } from "../support/etcd-binaries.ts";
+import { explores } from "../support/matrix.ts";
 import { buildByTutorial, tutorialCertificates } from "./by-hand.ts";
 import type { Ended } from "./execute.ts";
 import type { LabHost } from "./host.ts";
@@ -117,6 +118,9 @@ describe.each([
     await quorate(0, "restore", "--undo", "--yes");
     await expectWhole();
   }, 300_000);
+
+  // The drop-in is the same for both, and held-between-rounds has a whole repair of the owner's units.
+  if (whose === "the owner's" && !explores) return;
 
   test("a whole restore leaves none", async () => {
     await quorate(0, "restore", "--yes");
