@@ -2,6 +2,7 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { explores } from "../support/matrix.ts";
 import { testAuthority } from "../support/test-certificates.ts";
 import { partition, heal } from "./faults.ts";
 import { createLab, type Lab } from "./lab.ts";
@@ -46,24 +47,27 @@ function withRule(rule: string): void {
   afterAll(() => nft("delete table ip way\n"));
 }
 
-const reading = ["status", "health", "backup", "keys ls", "defrag --yes"];
+const reading = ["status", "health", "backup", "keys ls", "defrag --yes", "doctor"];
 const noRoute = /no route to (etcd on )?(etcd-host0|10\.64\.3\.7)/;
+
+/** The first fault has every command. The commands share the code that tells the faults apart. */
+const someOf = (...commands: string[]): string[] => (explores ? reading : commands);
 
 describe.each([
   [
     "no route to the host",
     "reject with icmp type host-unreachable",
     noRoute,
-    ["doctor"],
+    reading,
     ["restore --yes", "recover --yes"],
   ],
-  ["no route to the network", "reject with icmp type net-unreachable", noRoute, ["doctor"], []],
-  ["dropped packets", "drop", /time out/, ["doctor"], ["recover --yes"]],
-])("%s", (_, verdict, named, more, repairs) => {
+  ["no route to the network", "reject with icmp type net-unreachable", noRoute, someOf("status"), []],
+  ["dropped packets", "drop", /time out/, someOf("status", "backup", "doctor"), ["recover --yes"]],
+])("%s", (_, verdict, named, commands, repairs) => {
   withRule(`tcp dport 2379 ${verdict}`);
   const cases = [
-    ...[...reading, ...more, ...repairs].map((command) => [command, "a cluster file"] as const),
-    ...[...reading, ...more].map((command) => [command, "endpoints"] as const),
+    ...[...commands, ...repairs].map((command) => [command, "a cluster file"] as const),
+    ...commands.map((command) => [command, "endpoints"] as const),
   ];
 
   test.each(cases)("`%s` with %s says so", async (command, target) => {
@@ -73,7 +77,7 @@ describe.each([
   });
 });
 
-test.each([...reading, "doctor"])("`%s` names a certificate that is refused", async (command) => {
+test.each(reading)("`%s` names a certificate that is refused", async (command) => {
   const { cert, key } = testAuthority(lab.folder).issue("root");
   writeFileSync(join(operator.folder, "other.pem"), `${cert}${key}`, { mode: 0o600 });
   const text = await printed([...command.split(" "), ...endpoints, "--cert", "other.pem", "--key", "other.pem"]);
