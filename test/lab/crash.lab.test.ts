@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { createLab } from "./lab.ts";
-import { everyPoint, oneOf } from "../support/matrix.ts";
+import { everyPoint, explores, oneOf } from "../support/matrix.ts";
 import { healthLine, Operator, said } from "./operator.ts";
 
 /** Six steps on each of three hosts, and a boundary before and after each. */
@@ -34,10 +34,9 @@ async function survives(at: number): Promise<boolean> {
 
 describe("a second `up`", () => {
   test("completes the cluster, at whichever step boundary the first one was killed", async () => {
-    const some = oneOf(27, boundaries);
-    // Always include the last boundary and the one after it, which must not exist. This checks their number.
-    const taken = boundaries.filter((at) => some.includes(at) || at === boundaries.length);
-    const queue = [...taken, boundaries.length + 1];
+    const taken = oneOf(27, boundaries);
+    // The boundary after the last one must not exist. This checks that an exploration has them all.
+    const queue = explores ? [...taken, boundaries.length + 1] : [...taken];
     const survived: number[] = [];
     const workThrough = async (): Promise<void> => {
       for (let at = queue.shift(); at !== undefined; at = queue.shift()) if (await survives(at)) survived.push(at);

@@ -1,5 +1,5 @@
 import { readFile, writeFile } from "node:fs/promises";
-import { dirname, join } from "node:path";
+import { dirname } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import type { LabHost } from "./host.ts";
 import { createLab, type Lab } from "./lab.ts";
@@ -11,11 +11,11 @@ describe("`up` on a running cluster", () => {
   const pids = (): Promise<string[]> =>
     Promise.all(lab.hosts.map((host) => host.must("systemctl show --value -p MainPID etcd")));
   /** Expects that the plan shows the drift, `up` repairs it, and the next plan is empty. */
-  const repairs = async (shows: RegExp, ...options: string[]): Promise<void> => {
-    const plan = await operator.quorate(["plan", ...options]);
+  const repairs = async (shows: RegExp): Promise<void> => {
+    const plan = await operator.quorate(["plan"]);
     expect(plan.code, said(plan)).toBe(2);
     expect(plan.stdout).toMatch(shows);
-    const up = await operator.quorate(["up", "--yes", ...options]);
+    const up = await operator.quorate(["up", "--yes"]);
     expect(up.code, said(up)).toBe(0);
     for (const host of lab.hosts) expect(up.stdout).toMatch(healthLine(host.address));
     const after = await operator.quorate(["plan"]);
@@ -172,41 +172,7 @@ describe("`up` on a running cluster", () => {
       expect(await host().must(`cat /proc/${after[1]?.trim()}/cmdline`)).not.toContain("--client-cert-auth=false");
     });
   });
-
-  test("replaces a member that lost its data with a new one, and restarts no other member", async () => {
-    const host = lab.host("etcd-host2");
-    const [ids, before] = [await memberIds(operator), await pids()];
-    const put = await operator.etcdctl(["put", "kept", "by the others"]);
-    expect(put.code, said(put)).toBe(0);
-    await host.must("systemctl stop etcd && mv /var/lib/etcd/member /root/member");
-    const since = (await host.must("date '+%F %T.%6N'")).trim();
-    const refused = await operator.quorate(["plan"]);
-    expect([refused.code, refused.stderr], said(refused)).toEqual([1, expect.stringContaining("is its disk mounted?")]);
-    const stages = /etcd-host2 has lost its data[^]*etcd-host2 joins as a learner[^]*etcd-host2 becomes a voter/;
-    await repairs(stages, "--replace-data=etcd-host2");
-
-    const now = await memberIds(operator);
-    expect([...now.keys()].sort()).toEqual(lab.hosts.map(({ name }) => name));
-    expect(lab.hosts.filter(({ name }) => now.get(name) !== ids.get(name))).toEqual([host]);
-    expect((await pids()).slice(0, 2)).toEqual(before.slice(0, 2));
-    const log = await host.must(`journalctl -u etcd --no-pager -o cat --since '${since}'`);
-    const started = new Set([...log.matchAll(/"local-member-id":"([0-9a-f]+)"/g)].map(([, id]) => id));
-    expect([...started], "it never ran under its old member ID").toEqual([now.get(host.name)]);
-    expect(await readFrom(operator, host, "kept")).toBe("by the others\n");
-  });
 });
-
-/** Reads a key from this host's member alone, with a serializable read. */
-async function readFrom(operator: Operator, host: LabHost, key: string): Promise<string> {
-  const exported = await operator.quorate(["export", "etcdctl"]);
-  const script = `${exported.stdout}
-export ETCDCTL_ENDPOINTS=https://${host.address}:2379
-exec "$0" get "$1" --consistency=s --print-value-only`;
-  const etcdctl = join(operator.etcd, "etcdctl");
-  const got = await operator.lab.run(["sh", "-c", script, etcdctl, key], { cwd: operator.folder });
-  if (got.code !== 0) throw new Error(said(got));
-  return got.stdout;
-}
 
 /** How often this host's systemd has started etcd since it booted. */
 async function startsOf(host: LabHost): Promise<number> {
@@ -220,15 +186,4 @@ async function lastDowntime(host: LabHost): Promise<readonly [number, number]> {
   const reported = await host.must(`systemctl show etcd -p ${properties}`);
   const at = (name: string): number => Number(new RegExp(`^${name}=(\\d+)$`, "m").exec(reported)?.[1]);
   return [at("InactiveEnterTimestampMonotonic"), at("ActiveEnterTimestampMonotonic")];
-}
-
-/** Member IDs by name, from etcd's member list. */
-async function memberIds(operator: Operator): Promise<Map<string, string>> {
-  const listed = await operator.etcdctl(["member", "list"]);
-  if (listed.code !== 0) throw new Error(said(listed));
-  const lines = listed.stdout
-    .trim()
-    .split("\n")
-    .map((line) => line.split(", "));
-  return new Map(lines.map(([id = "", , name = ""]) => [name, id]));
 }

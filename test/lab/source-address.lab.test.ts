@@ -22,7 +22,7 @@ test("status and recover name the source address, and the advised step brings th
   await Promise.all(lab.hosts.map((host) => host.must("systemctl start --no-block etcd")));
 
   const cause = "etcd-host0 dials its peers from 10.64.3.107, which its peer certificate does not name";
-  await expect.poll(() => output("status"), { timeout: 120_000 }).toContain(cause);
+  await expect.poll(() => output("status"), { timeout: 120_000, interval: 3_000 }).toContain(cause);
   expect(await output("status")).toContain("add 10.64.3.107 to `tls.sans` and run `quorate up`");
   expect(await output("recover", "--dry-run")).toContain(cause);
 
