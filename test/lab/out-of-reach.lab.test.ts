@@ -50,7 +50,7 @@ function withRule(rule: string): void {
 const reading = ["status", "health", "backup", "keys ls", "defrag --yes", "doctor"];
 const noRoute = /no route to (etcd on )?(etcd-host0|10\.64\.3\.7)/;
 
-/** The first fault has every command. The commands share the code that tells the faults apart. */
+/** In the fixed sets, only the first fault has every command. */
 const someOf = (...commands: string[]): string[] => (explores ? reading : commands);
 
 describe.each([
