@@ -42,12 +42,13 @@ const secondsPerFile = { unit: 0.4, slow: 7 };
 /** A process pays for loading and compiling the product once. A run that is stopped loses at most so many files. */
 const slowFilesPerJob = 45;
 
-/** A file that mostly waits still needs a core when its members start or elect a leader. */
-const lightest = 0.5;
-const heaviest = 1;
-/** The checks and the quick unit tests use two cores, and leave room for the cluster of the smoke test. */
-const ofTwoWorkers = 2 - lightest;
-const ofOneWorker = 0.9;
+/**
+ * Two jobs would leave two cores idle for a quarter of the time. Four would slow each other, and a slow test costs more,
+ * since its members and its polling go on.
+ */
+const usual = 2 / 3;
+/** A control plane, the checks and the quick unit tests leave room on two cores for one other job. */
+const heavy = 2 * usual;
 
 /**
  * @returns the jobs in the order of a run. A heavy job leaves a core idle while it waits for lighter ones to end, so the
@@ -58,14 +59,14 @@ export function jobsOf(files: readonly string[], scripts: readonly string[], dur
   const ofTiers = (...tiers: Tier[]): string[] => files.filter((file) => tiers.includes(tierOf(file)));
   const checks = scripts.map((script): Job => {
     const name = checkName(script);
-    return { kind: "check", name, script, weight: ofTwoWorkers, expectedSeconds: durationOf(name).wallSeconds };
+    return { kind: "check", name, script, weight: heavy, expectedSeconds: durationOf(name).wallSeconds };
   });
   const real = ofTiers("smoke", "e2e", "lab")
     .map((file) => realJob(file, durationOf(file)))
     .sort((one, other) => other.expectedSeconds - one.expectedSeconds);
   const { smoke = [], other = [] } = Object.groupBy(real, ({ tier }) => (tier === "smoke" ? tier : "other"));
-  const quick = unitJobs("unit", ofTiers("unit"), Infinity, ofTwoWorkers);
-  const slow = unitJobs("slow", ofTiers("slow"), slowFilesPerJob, ofOneWorker);
+  const quick = unitJobs("unit", ofTiers("unit"), Infinity, heavy);
+  const slow = unitJobs("slow", ofTiers("slow"), slowFilesPerJob, usual);
   return [...checks, ...smoke, ...quick, ...slow, ...other];
 }
 
@@ -83,20 +84,18 @@ function unitJobs(tier: "unit" | "slow", files: readonly string[], most: number,
 }
 
 function realJob(file: string, duration: Duration): TestJob {
-  const weight = weightOf(file, duration);
   return {
     kind: "tests",
     name: file,
     tier: tierOf(file),
     files: [file],
     hasControlPlane: hasTag(file, "control-plane"),
-    weight,
+    weight: weightOf(file),
     expectedSeconds: duration.wallSeconds,
   };
 }
 
-function weightOf(file: string, { wallSeconds, cpuSeconds }: Duration): number {
+function weightOf(file: string): number {
   if (hasTag(file, "alone")) return Infinity;
-  if (tierOf(file) === "smoke") return lightest;
-  return Math.min(heaviest, Math.max(lightest, cpuSeconds / wallSeconds));
+  return hasTag(file, "control-plane") ? heavy : usual;
 }

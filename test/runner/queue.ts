@@ -26,11 +26,8 @@ export function fits(weight: number, ahead: readonly number[], cores: number): b
   return ahead.length === 0 || ahead.reduce((sum, other) => sum + other, weight) <= cores + rounding;
 }
 
-/** A job's weight is an average. Cores that are booked only once would idle for a quarter of the time. */
-const overbooking = 1.3;
-
 /** The folders are the same for all users, whatever their TMPDIR is. */
-export const queueOfCores = (): Queue => new Queue("/tmp/quorate-tests-queue", overbooking * availableParallelism());
+export const queueOfCores = (): Queue => new Queue("/tmp/quorate-tests-queue", availableParallelism());
 export const queueOfControlPlanes = (): Queue => new Queue("/tmp/quorate-tests-control-planes", 1);
 
 export class Queue {
