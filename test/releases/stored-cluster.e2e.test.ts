@@ -31,7 +31,7 @@ async function expectSameKeys(cluster: Opened, isChosen: (call: string) => boole
   }
 }
 
-test("planned", "its cluster file is planned with the same JSON keys", {}, (cluster) =>
+test("planned", "its cluster file is planned with the same JSON keys", { gate: ["b5d89d3", "3c503d9"] }, (cluster) =>
   expectSameKeys(cluster, (call) => call === "plan"),
 );
 
@@ -52,7 +52,7 @@ test("running", "its cluster is reported alike, and needs at most new unit files
 test<{ content: unknown }>(
   "running",
   "its cluster is taken over without a restart, backed up and restored",
-  { gate: ["b5d89d3"] },
+  { only: ["b5d89d3", "1b0bec2"], gate: ["b5d89d3"] },
   async (cluster) => {
     const processes = cluster.running();
     await cluster.must("up", "--yes");
@@ -65,16 +65,21 @@ test<{ content: unknown }>(
   },
 );
 
-test("backed-up", "its exported records let another operator use the cluster", {}, async (cluster) => {
-  cluster.enter("other");
-  await cluster.must("state", "import", cluster.at("state.age"), "--identity", cluster.at("identity"));
-  expect(await cluster.json("health")).toMatchObject({ healthy: true });
-});
+test(
+  "backed-up",
+  "its exported records let another operator use the cluster",
+  { only: ["dc419e5", "3ee41af", "3c503d9"], gate: ["dc419e5"] },
+  async (cluster) => {
+    cluster.enter("other");
+    await cluster.must("state", "import", cluster.at("state.age"), "--identity", cluster.at("identity"));
+    expect(await cluster.json("health")).toMatchObject({ healthy: true });
+  },
+);
 
 test<{ session: string }>(
   "backed-up",
   "the state of its serve keeps the sessions, the audit trail and the history",
-  { gate: ["dc419e5", "3ee41af"] },
+  { only: ["dc419e5", "3ee41af", "f310340"], gate: ["dc419e5"] },
   async (cluster) => {
     const [memory] = cluster.list(".quorate/_serve/clusters");
     cluster.edit(`.quorate/_serve/clusters/${memory}`, (text) =>
@@ -89,38 +94,53 @@ test<{ session: string }>(
   },
 );
 
-test("connected", "its connection file leads to the cluster, and to its backup", {}, async (cluster) => {
-  const file = ["--file", "connection.yaml"];
-  expect((await cluster.quorate("health", ...file)).stdout.match(healthLines)).toHaveLength(1);
-  expect(await cluster.must("keys", "get", "--from", "latest", "/a", ...file)).toMatch(/^in the backup/);
-});
+test(
+  "connected",
+  "its connection file leads to the cluster, and to its backup",
+  { only: ["3ee41af", "3c503d9"], gate: ["3ee41af"] },
+  async (cluster) => {
+    const file = ["--file", "connection.yaml"];
+    expect((await cluster.quorate("health", ...file)).stdout.match(healthLines)).toHaveLength(1);
+    expect(await cluster.must("keys", "get", "--from", "latest", "/a", ...file)).toMatch(/^in the backup/);
+  },
+);
 
-test("rotation-killed", "its killed rotation is finished, with its new CA", { gate: ["1b0bec2"] }, async (cluster) => {
-  const pemsIn = (text: string): string[] => text.match(/-----BEGIN[^]+?END CERTIFICATE-----/g)!;
-  const trusted = () => pemsIn(cluster.read(`${records}/members/etcd-0/certificates/trial/live/ca.pem`));
-  const issuedBefore = new X509Certificate(cluster.read(`${records}/pki/clients/leaked/live/client.pem`));
-  const old = trusted().find((pem) => issuedBefore.verify(new X509Certificate(pem).publicKey));
-  expect(old).toBeDefined();
-  const cas = cluster.parsed<{ trusted: string }>(`${records}/pki/cas.json`);
-  await cluster.must("up", "--yes", "--accept-downtime");
-  expect(trusted()).toHaveLength(1);
-  expect(trusted()).not.toContain(old);
-  expect(cas.trusted).toContain(trusted()[0]);
-  await cluster.must("health");
-});
+test(
+  "rotation-killed",
+  "its killed rotation is finished, with its new CA",
+  { only: ["1b0bec2", "3c503d9"], gate: ["1b0bec2"] },
+  async (cluster) => {
+    const pemsIn = (text: string): string[] => text.match(/-----BEGIN[^]+?END CERTIFICATE-----/g)!;
+    const trusted = () => pemsIn(cluster.read(`${records}/members/etcd-0/certificates/trial/live/ca.pem`));
+    const issuedBefore = new X509Certificate(cluster.read(`${records}/pki/clients/leaked/live/client.pem`));
+    const old = trusted().find((pem) => issuedBefore.verify(new X509Certificate(pem).publicKey));
+    expect(old).toBeDefined();
+    const cas = cluster.parsed<{ trusted: string }>(`${records}/pki/cas.json`);
+    await cluster.must("up", "--yes", "--accept-downtime");
+    expect(trusted()).toHaveLength(1);
+    expect(trusted()).not.toContain(old);
+    expect(cas.trusted).toContain(trusted()[0]);
+    await cluster.must("health");
+  },
+);
 
-test<{ peerUrl: string }>("stopped", "its unexpected member and adopted names are known", {}, async (cluster) => {
-  const unexpected = await openLedger(cluster.at(records)).unexpectedMembers();
-  expect(unexpected).toMatchObject([{ peerUrls: [cluster.facts.peerUrl] }]);
-  const { members } = cluster.parsed<{ members: Record<string, string[]> }>(`${records}/pki/peer-names.json`);
-  expect(Object.keys(members)).toEqual(["etcd-0"]);
-  expect(adoptedNames(cluster.at(`${records}/pki`), "etcd-0")).toEqual(members["etcd-0"]);
-});
+test<{ peerUrl: string }>(
+  "stopped",
+  "its unexpected member and adopted names are known",
+  { withoutEtcd },
+  async (cluster) => {
+    const unexpected = await openLedger(cluster.at(records)).unexpectedMembers();
+    expect(unexpected).toMatchObject([{ peerUrls: [cluster.facts.peerUrl] }]);
+    const { members } = cluster.parsed<{ members: Record<string, string[]> }>(`${records}/pki/peer-names.json`);
+    expect(Object.keys(members)).toEqual(["etcd-0"]);
+    expect(adoptedNames(cluster.at(`${records}/pki`), "etcd-0")).toEqual(members["etcd-0"]);
+  },
+);
 
 test(
   "exported",
   "its exports are read whole, keep their certificates, and are named when a change cuts them off",
-  {},
+  { only: ["f9c5b45", "3c503d9"] },
   async (cluster) => {
     const exports = await openLedger(cluster.at(records)).exports();
     expect(exports.map((record) => ({ format: 1, ...record }))).toEqual(cluster.parsed(`${records}/exports.json`));
@@ -158,23 +178,36 @@ testsOf("three-members", tags)(
   },
 );
 
-testsOf("requests", tags)<{ lines: string; stems: string[] }>(
+const ofRequests = testsOf("requests", tags)<{ lines: string; stems: string[] }>;
+
+function useSigned(cluster: Opened<{ lines: string }>): void {
+  // The last line is the upgrade step of 0.5.0 for a file that founds a cluster on a supplied CA.
+  const added = `${cluster.facts.lines}auth: { enabled: false }\n`;
+  cluster.edit("cluster.yaml", (file) => file.replace(/^(?:tls|auth):.*\n(?: .*\n)*/gm, "") + added);
+}
+
+async function expectKeysKept(cluster: Opened<{ lines: string; stems: string[] }>): Promise<void> {
+  const { lines, stems } = cluster.facts;
+  expect(stems).toHaveLength(4);
+  const keys = (): string[] => stems.map((stem) => cluster.read(`requests/${stem}.key`));
+  const made = keys();
+  expect((await cluster.quorate("certs", "csr", "--out", "requests")).stdout).toBe(lines);
+  expect(keys()).toEqual(made);
+}
+
+ofRequests("signed", "writing its requests again keeps their keys", { withoutEtcd }, async (cluster) => {
+  useSigned(cluster);
+  await expectKeysKept(cluster);
+});
+
+ofRequests(
   "signed",
-  "its signed requests start a cluster, and writing them again keeps their keys",
-  { gate: ["f9c5b45"] },
+  "its signed requests start a cluster, and keep their keys then",
+  { only: ["f9c5b45"] },
   async (cluster) => {
-    const { lines, stems } = cluster.facts;
-    expect(stems).toHaveLength(4);
-    const keys = (): string[] => stems.map((stem) => cluster.read(`requests/${stem}.key`));
-    const made = keys();
-    // The last line is the upgrade step of 0.5.0 for a file that founds a cluster on a supplied CA.
-    cluster.edit(
-      "cluster.yaml",
-      (file) => `${file.replace(/^(?:tls|auth):.*\n(?: .*\n)*/gm, "")}${lines}auth: { enabled: false }\n`,
-    );
+    useSigned(cluster);
     await cluster.must("up", "--yes");
     expect((await cluster.quorate("health")).stdout.match(healthLines)).toHaveLength(3);
-    expect((await cluster.quorate("certs", "csr", "--out", "requests")).stdout).toBe(lines);
-    expect(keys()).toEqual(made);
+    await expectKeysKept(cluster);
   },
 );

@@ -26,7 +26,7 @@ interface KilledRestore {
 ofOne<KilledRestore>(
   "restore-killed",
   "its restore that was killed after it replaced data is finished",
-  { gate: ["dc419e5", "3ee41af"] },
+  { only: ["dc419e5", "3ee41af", "3c503d9"], gate: ["dc419e5", "3ee41af"] },
   async (cluster) => {
     await cluster.must(...cluster.facts.restore);
     expect(await cluster.content()).toEqual(cluster.facts.backedUp);
@@ -37,7 +37,7 @@ ofOne<KilledRestore>(
 ofOne<KilledRestore>(
   "restore-killed",
   "such a restore is undone",
-  { from: "1b0bec2", gate: ["1b0bec2"] },
+  { only: ["1b0bec2", "3c503d9"], gate: ["1b0bec2"] },
   async (cluster) => {
     expect(cluster.has(`${state}/restore.before.json`)).toBe(true);
     await cluster.must("restore", "--undo", "--yes");
@@ -45,22 +45,17 @@ ofOne<KilledRestore>(
   },
 );
 
-ofOne(
-  "backed-up",
-  "its rehearsal stays listed beside today's",
-  { from: "5bd26f2", gate: ["5bd26f2"] },
-  async (cluster) => {
-    const { rehearsals } = cluster.printed<{ rehearsals: object[] }>("backups");
-    expect(rehearsals).toMatchObject([{ repair: "restore", wouldWork: true }]);
-    await cluster.must("recover", "--rehearse");
-    expect(await cluster.json("backups")).toMatchObject({ rehearsals });
-  },
-);
+ofOne("backed-up", "its rehearsal stays listed beside today's", { only: ["5bd26f2"] }, async (cluster) => {
+  const { rehearsals } = cluster.printed<{ rehearsals: object[] }>("backups");
+  expect(rehearsals).toMatchObject([{ repair: "restore", wouldWork: true }]);
+  await cluster.must("recover", "--rehearse");
+  expect(await cluster.json("backups")).toMatchObject({ rehearsals });
+});
 
 ofThree<{ content: unknown }>(
   "recovery-killed",
   "its recovery that was killed after it removed the other members is finished",
-  { gate: ["dc419e5", "3ee41af"] },
+  { only: ["dc419e5", "3ee41af"], gate: ["3ee41af"] },
   async (cluster) => {
     if (isFrom("3ee41af", cluster.release))
       expect(cluster.parsed(`${state}/recovery.json`)).toMatchObject({ format: 2 });
@@ -107,16 +102,21 @@ ofThree<{ run: string }>(
   },
 );
 
-ofThree<{ run: string }>("drilled", "its drill outlasts one of today's", { gate: [] }, async (cluster) => {
-  await cluster.quorate("drill", "transfer-leadership", "--yes", "--name", "trial");
-  expect((await cluster.json<{ drills: object[] }>("drills")).drills).toHaveLength(2);
-  await expectSameDrill(cluster);
-});
+ofThree<{ run: string }>(
+  "drilled",
+  "its drill outlasts one of today's",
+  { only: ["1b0bec2"], gate: [] },
+  async (cluster) => {
+    await cluster.quorate("drill", "transfer-leadership", "--yes", "--name", "trial");
+    expect((await cluster.json<{ drills: object[] }>("drills")).drills).toHaveLength(2);
+    await expectSameDrill(cluster);
+  },
+);
 
 ofThree<{ actionsToday: number }>(
   "healed",
   "its incident, repair, pause and last valid cluster file outlast the update of serve",
-  { gate: ["1b0bec2"] },
+  { only: ["1b0bec2", "3c503d9"], gate: ["1b0bec2"] },
   async (cluster) => {
     expect(cluster.facts.actionsToday).toBe(1);
     const { by, at, until } = cluster.parsed<Record<string, unknown>>(`${records}/paused.json`);
@@ -141,7 +141,7 @@ ofThree<{ actionsToday: number }>(
 ofThree(
   "replaced",
   "its replacement counts as a member, and refuses `up` until the file has it",
-  { gate: ["1b0bec2"] },
+  { only: ["1b0bec2"] },
   async (cluster) => {
     const current = cluster.read("cluster.yaml");
     const dead = "  dead: { client: { port: 2001 }, peer: { port: 2002 } }";
@@ -157,7 +157,7 @@ ofThree(
 ofThree(
   "member-stopped",
   "its stop is not taken for a failure, and `up` ends it",
-  { gate: ["f310340"] },
+  { only: ["f310340"] },
   async (cluster) => {
     const { format, stops } = cluster.parsed<{ format: number; stops: { by: string }[] }>(`${state}/stops.json`);
     expect([format, stops.length]).toEqual([1, 1]);

@@ -20,7 +20,7 @@ interface Units {
 const test = testsOf("interface", { tags: ["promise/stored-data"] });
 const specOf = (text: string) => parseSpec(text, { file: "/srv/cluster.yaml" });
 const plainFile = fileWith(hosts, "3.5.30");
-const gate = ["b5d89d3", "3c503d9"];
+const only = ["b5d89d3", "3c503d9"];
 
 test("built", "its members have the settings of their file today too", {}, (release) => {
   const { configs } = release.parsed<Units>("units.json");
@@ -73,7 +73,7 @@ test("built", "its member gets today's unit without a restart, and then nothing 
   expect(fake.machines[0]!.files.text("/etc/systemd/system/etcd.service")).not.toContain("ProcSubset=");
 });
 
-test("built", "its member is started again alone after it has stopped", { gate }, async (release) => {
+test("built", "its member is started again alone after it has stopped", { only }, async (release) => {
   const fake = await startedBy(release);
   fake.machine("b").supervisor.stop();
   const started = await attempt(fake);
@@ -81,12 +81,12 @@ test("built", "its member is started again alone after it has stopped", { gate }
   expect(started.report?.outcome).toBe("done");
 });
 
-test("built", "its member can be restarted on request while it has the release's unit", { gate }, async (release) => {
+test("built", "its member can be restarted on request while it has the release's unit", { only }, async (release) => {
   const restarted = await attempt(await startedBy(release), { goal: "restarted", only: ["b"] });
   expect(restarted.report).toMatchObject({ outcome: "done", deviations: [] });
 });
 
-test("built", "its member is restarted when the file asks for another setting", { gate }, async (release) => {
+test("built", "its member is restarted when the file asks for another setting", { only }, async (release) => {
   const spec = specOf(fileWith(hosts, "3.5.30", "{ snapshot-count: 5000 }"));
   const changed = await attempt(await startedBy(release), { spec });
   expect(kindsIn(changed)).toContain("restart-member");

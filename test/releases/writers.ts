@@ -7,10 +7,9 @@ import { isFrom } from "./releases.ts";
 interface Choice extends Opening {
   /** The first release for which the claim holds; by default the first that has the stage. */
   readonly from?: string;
-  /**
-   * For a test that costs seconds: the gate runs it only for these releases. They are the first ones that wrote each
-   * shape of the records that it needs. By default it runs for all.
-   */
+  /** For a test that costs seconds: the releases that first wrote each shape of its records. By default all. */
+  readonly only?: readonly string[];
+  /** Those of them for which the gate runs it. By default all. */
   readonly gate?: readonly string[];
 }
 
@@ -22,14 +21,15 @@ export function testsOf(part: Part, options: TestOptions) {
     choice: Choice,
     check: (opened: Opened<Facts>) => Promise<void> | void,
   ): void => {
-    const writers = releasesWith(part).filter(
-      (release) => stage in stagesOf(release, part) && isFrom(choice.from ?? release.name, release),
-    );
-    const absent = (choice.gate ?? []).filter((name) => !writers.some((release) => release.name === name));
+    const { from, only, gate } = choice;
+    const writers = releasesWith(part)
+      .filter((release) => stage in stagesOf(release, part) && isFrom(from ?? release.name, release))
+      .filter(({ name }) => only?.includes(name) ?? true);
+    const absent = [...(only ?? []), ...(gate ?? [])].filter((name) => !writers.some((one) => one.name === name));
     if (writers.length === 0 || absent.length > 0)
       throw new Error(`${stage} is not stored by ${absent.join() || "any"}`);
     for (const release of writers) {
-      const isInGate = choice.gate?.includes(release.name) ?? true;
+      const isInGate = gate?.includes(release.name) ?? true;
       it(`${release.name}: ${claim}`, isInGate ? options : {}, async () => {
         expect.hasAssertions();
         await check(await open<Facts>(release, part, stage, choice));
