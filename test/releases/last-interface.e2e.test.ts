@@ -2,15 +2,16 @@
  * The flags of the last release. Earlier ones do not tell their current flags from those that became older spellings.
  * @module-tag promise/programs
  */
-import { spawnSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
+import { PassThrough } from "node:stream";
 import { beforeAll, expect, it } from "vitest";
+import type * as program from "../../src/cli/program.ts";
 import { subcommandsOf } from "../cli/calls.ts";
+import { collect } from "../cli/fake-terminal.ts";
 import { quorate } from "../cli/memory-terminal.ts";
-import { quickMain } from "./bundle-release.ts";
 import { all, expectKept } from "./kept.ts";
-import { buildLastRelease, releases } from "./releases.ts";
+import { buildLastRelease, importBuilt, releases } from "./releases.ts";
 
 const { folder } = releases.at(-1)!;
 const reference = () => readFileSync(join(folder, "docs/reference/cli.md"), "utf8");
@@ -32,11 +33,17 @@ const withoutOlder = (help: string): string =>
   help.replace(/^Older spellings:\n(?: {2}.*\n)+/m, "").replace("--to-dir, --to-folder", "--to-dir");
 
 /** The reference of a release with `--help-all` has the shared flags only once, so its program is asked for them. */
-function unlistedOptions(pages: readonly string[][]): string[] {
+async function unlistedOptions(pages: readonly string[][]): Promise<string[]> {
   if (!reference().includes("--help-all")) return [];
-  const main = quickMain(folder);
-  const helpOf = (call: string[]) => spawnSync(process.execPath, [main, ...call, "--help-all"], { encoding: "utf8" });
-  const options = pages.flatMap((call) => optionsIn(withoutOlder(helpOf(call).stdout)));
+  const { run } = await importBuilt<typeof program>(folder, "cli/program.js");
+  const options: string[] = [];
+  for (const call of pages) {
+    const [out, err] = [collect(), collect()];
+    const streams = { out: out.stream, err: err.stream, in: new PassThrough() };
+    const terminal = { ...streams, env: {}, cwd: "/nowhere", interactive: false, colour: false, width: 80 };
+    expect(await run([...call, "--help-all"], terminal), err.text()).toBe(0);
+    options.push(...optionsIn(withoutOlder(out.text())));
+  }
   expect(options.length).toBeGreaterThan(0);
   return options;
 }
@@ -50,7 +57,7 @@ it("every verb takes the same flags", async () => {
       const pages = [[verb], ...(await subcommandsOf(verb)).map((subcommand) => [verb, subcommand])];
       const helps = await Promise.all(pages.map((call) => quorate([...call, "--help-all"])));
       const common = ["-f <", "--file <", "--json", "--no-color"];
-      const options = [...optionsIn(withoutOlder(section)), ...unlistedOptions(pages), ...common];
+      const options = [...optionsIn(withoutOlder(section)), ...(await unlistedOptions(pages)), ...common];
       released.push(...options.map((option) => `${verb} ${option}`));
       today.push(...helps.flatMap(({ out }) => optionsIn(out)).map((option) => `${verb} ${option}`));
     }
