@@ -1,4 +1,7 @@
-/** Members that a release has started, under systemd or as processes, keep running: each release renders its own unit. */
+/**
+ * Members that a release has started, under systemd or as processes, keep running: each release renders its own unit.
+ * @module-tag slow
+ */
 import { expect } from "vitest";
 import type { Reachable } from "../../src/adapters/host/host.ts";
 import { parseSpec } from "../../src/cluster-file/load.ts";

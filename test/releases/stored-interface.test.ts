@@ -1,4 +1,7 @@
-/** Variables, exit codes, error codes, JSON keys, routes, metrics and kinds of records of each release are still there. */
+/**
+ * Variables, exit codes, error codes, JSON keys, routes, metrics and kinds of records of each release are still there.
+ * @module-tag slow
+ */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect } from "vitest";
