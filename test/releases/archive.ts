@@ -11,8 +11,10 @@ import { isFrom, releases, type Release } from "./releases.ts";
 interface Writers {
   /** This release and each later one store the part. */
   readonly from?: string;
-  /** So do these earlier ones. */
+  /** So do these. */
   readonly also?: readonly string[];
+  /** It needs the lab's hosts, and so root. A release stores it only if it writes something that no earlier one did. */
+  readonly inLab?: true;
 }
 
 export const parts = {
@@ -24,6 +26,15 @@ export const parts = {
   requests: { from: "f9c5b45" },
   parted: { also: ["f310340"] },
   team: { from: "3c503d9" },
+  "adopted-unit": { also: ["1b0bec2"], inLab: true },
+  // 3c503d9 holds a stopped unit with a drop-in.
+  "owners-unit": { also: ["5bd26f2", "3c503d9"], inLab: true },
+  // The records of a restore have gained fields in 5bd26f2, dccb3b4 and 3c503d9, and the last has all of them.
+  docker: { also: ["1b0bec2", "3c503d9"], inLab: true },
+  pods: { also: ["1b0bec2"], inLab: true },
+  migration: { also: ["5bd26f2"], inLab: true },
+  // 3c503d9 gives the member another unit, and has shared records.
+  delivered: { also: ["f9c5b45", "3c503d9"], inLab: true },
 } as const satisfies Record<string, Writers>;
 
 export type Part = keyof typeof parts;

@@ -16,13 +16,6 @@ export function ofEarlierReleases(suite: Suite, first: string = releases[0]!.nam
   declare(suite, releases.slice(from, -1));
 }
 
-/** For what only one release has stored. */
-export function ofRelease(name: string, suite: Suite): void {
-  const release = releases.find((one) => one.name === name);
-  if (release === undefined) throw new Error(`there is no release ${name}`);
-  declare(suite, [release]);
-}
-
 function declare(suite: Suite, chosen: readonly Release[]): void {
   describe.each(chosen)("of $name", (release) => {
     suite(release);

@@ -20,6 +20,8 @@ export interface Opening {
   readonly withoutEtcd?: boolean;
   /** The cluster file that has the members. */
   readonly file?: string;
+  /** For a stage that goes to the lab's hosts, whose clock cannot be set. */
+  readonly hasRealClock?: boolean;
 }
 
 /** The clock begins at the time of storing, since CRLs, sessions and pauses end. All is undone with the test. */
@@ -38,7 +40,7 @@ export async function open<Facts = object>(release: Release, part: Part, name: s
   await opened.clear();
   unpack(archiveOf(release, part), name, opened.folder);
   if (opening.withoutEtcd !== true && part !== "interface") opened.fillPrograms();
-  opened.setClock(stage.at);
+  if (opening.hasRealClock !== true) opened.setClock(stage.at);
   if (opening.withoutEtcd !== true) await opened.boot(stage.running, opening.file);
   return opened;
 }

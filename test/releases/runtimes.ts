@@ -1,16 +1,6 @@
-/** The runtimes in which a release repairs a member on a volume. */
-import { createDockerLab } from "../lab/by-docker.ts";
+/** The pods in which a built release repairs a member on a volume. */
 import { createPodsLab } from "../lab/by-pods.ts";
 import type { Runtime } from "./suites/volumes.ts";
-
-export async function docker(): Promise<Runtime> {
-  const site = await createDockerLab();
-  return {
-    single: (name) => site.run(name, { overSsh: true }),
-    nameOf: ({ name }) => name,
-    destroy: () => site.destroy(),
-  };
-}
 
 export async function pods(): Promise<Runtime> {
   const site = await createPodsLab();

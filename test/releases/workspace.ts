@@ -186,7 +186,7 @@ export class Workspace {
 }
 
 /** Replaces an empty file by the program of its name. */
-function fillProgram(path: string): void {
+export function fillProgram(path: string): void {
   const program = join(etcdFolder(/3\.\d+\.\d+/.exec(path)![0]), basename(path));
   const manifest = join(dirname(path), "manifest");
   rmSync(path);

@@ -1,7 +1,7 @@
 /** `npm run store-release -- COMMIT [PART…]`: builds a release, and lets it write each part in namespaces of its own. */
 import { spawnSync } from "node:child_process";
 import { join } from "node:path";
-import { partsOf } from "../archive.ts";
+import { parts as everyPart, partsOf, type Part } from "../archive.ts";
 import { bundleRelease } from "../bundle-release.ts";
 import { buildReleases, checkout, isFrom, releasedCommits, releases } from "../releases.ts";
 
@@ -29,8 +29,12 @@ mount --bind "$ids/boot" /proc/sys/kernel/random/boot_id
 trap 'rm -r "$ids"' EXIT
 "$@"`;
 
-const asRoot = process.getuid?.() === 0 ? [] : ["--map-root-user"];
-const namespaces = [...asRoot, "--net", "--pid", "--uts", "--mount-proc", "--kill-child"];
+/** A lab makes its own namespaces, and its hosts have their own IDs. */
+function namespacesFor(part: Part): string[] {
+  if ("inLab" in everyPart[part]) return ["--uts", "sh", "-c", 'hostname operator && exec "$@"'];
+  const asRoot = process.getuid?.() === 0 ? [] : ["--map-root-user"];
+  return [...asRoot, "--net", "--pid", "--uts", "--mount-proc", "--kill-child", "sh", "-c", neutral];
+}
 
 process.env["NODE_COMPILE_CACHE"] = join(checkout, ".cache", "node");
 await buildReleases([releasedCommits[index]!]);
@@ -39,6 +43,6 @@ if (isFrom("1b0bec2", release)) await bundleRelease(release.folder);
 for (const part of chosen.length > 0 ? chosen : parts) {
   console.log(`${release.name} ${part}`);
   const program = [process.execPath, join(import.meta.dirname, "write-part.ts"), release.name, part];
-  const { status } = spawnSync("unshare", [...namespaces, "sh", "-c", neutral, "sh", ...program], { stdio: "inherit" });
+  const { status } = spawnSync("unshare", [...namespacesFor(part as Part), "sh", ...program], { stdio: "inherit" });
   if (status !== 0) process.exitCode = 1;
 }

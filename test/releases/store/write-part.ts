@@ -13,6 +13,12 @@ const lives: Readonly<Record<Part, () => Promise<(writer: Writer) => Promise<voi
   requests: async () => (await import("./requests.ts")).requests,
   parted: async () => (await import("./team.ts")).parted,
   team: async () => (await import("./team.ts")).team,
+  "adopted-unit": async () => (await import("./units.ts")).adoptedUnit,
+  "owners-unit": async () => (await import("./units.ts")).ownersUnit,
+  docker: async () => (await import("./volumes.ts")).inDocker,
+  pods: async () => (await import("./volumes.ts")).inPods,
+  migration: async () => (await import("./migration.ts")).migration,
+  delivered: async () => (await import("./delivered.ts")).delivered,
 };
 
 const release = releases.find(({ name }) => name === process.argv[2])!;
