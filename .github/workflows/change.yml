@@ -29,7 +29,7 @@ jobs:
     steps:
       - uses: actions/checkout@v6
         with:
-          # The tests build earlier releases from the history.
+          # The tests build the last release from the history.
           fetch-depth: 0
           persist-credentials: false
       - uses: actions/setup-go@v6

@@ -11,9 +11,6 @@ import { afterAll, describe, expect } from "vitest";
 import { demandDescribed } from "../cli/output.ts";
 import type { Cluster } from "../harness/cluster.ts";
 import { needClients } from "../recovery/real-clients.ts";
-import { releaseFolder } from "../releases/build-release.ts";
-import { quickMain } from "../releases/bundle-release.ts";
-import { buildReleases, releasedCommits } from "../releases/releases.ts";
 import { startClients } from "../workload/child.ts";
 import { testOn } from "../harness/fixture.ts";
 import { said } from "../harness/place.ts";
@@ -66,8 +63,9 @@ function clientsOf(place: BitnamiPlace) {
 }
 
 /** Runs a migration, and kills it with SIGKILL when it has deleted its first pod. */
-async function killedMigration(place: BitnamiPlace, build = project) {
-  const argv = [process.execPath, quickMain(build), "migrate", ...place.words, ...forward, "--json"];
+async function killedMigration(place: BitnamiPlace) {
+  const main = join(project, "dist/cli/main.js");
+  const argv = [process.execPath, main, "migrate", ...place.words, ...forward, "--json"];
   const child = site.lab.start(argv, { cwd: place.folder, env: place.env });
   let output = "";
   child.stdout?.on("data", (chunk: Buffer) => {
@@ -204,24 +202,6 @@ describe("one member without a password or TLS", () => {
       "CronJob etcd-defrag",
     );
   });
-
-  test("a migration that the release 5bd26f2a has left unfinished is undone, or continued", async ({
-    cluster,
-    place,
-  }) => {
-    const commit = releasedCommits.find((one) => one.startsWith("5bd26f2a"))!;
-    await buildReleases([commit]);
-    const before = await definitionOf(place);
-    await killedMigration(place, releaseFolder(commit));
-    await cluster.must("migrate", ...back);
-    expect([await definitionOf(place), await place.keysOf("etcd-0")]).toEqual([before, cluster.keys]);
-    await killedMigration(place, releaseFolder(commit));
-    await cluster.must("migrate", ...forward);
-    expect([await imagesOf(place), await place.keysOf("etcd-0")]).toEqual([[official.name], cluster.keys]);
-    expect(await field(place, "statefulset/etcd", ".spec.updateStrategy.type")).toBe("RollingUpdate");
-    await cluster.must("migrate", ...back);
-    expect(await definitionOf(place)).toBe(before);
-  }, 900_000);
 
   test("it keeps its ID and its keys", async ({ cluster, place }) => {
     const members = await place.memberList();

@@ -1,4 +1,4 @@
-/** The released commits. Each is built once from the history of this checkout. */
+/** The released commits. One is built from the history of this checkout when it is needed; tests need only the last. */
 import { existsSync } from "node:fs";
 import { createRequire } from "node:module";
 import { join } from "node:path";
@@ -37,7 +37,7 @@ export const isFrom = (name: string, release: Release): boolean =>
   releases.findIndex((one) => one.name === release.name) >= releases.findIndex((one) => one.name === name);
 
 /** Builds the releases that are not in the cache. @throws Error when the history lacks one */
-export async function buildReleases(commits: readonly string[] = releasedCommits): Promise<void> {
+export async function buildReleases(commits: readonly string[]): Promise<void> {
   for (const commit of commits) {
     const folder = releaseFolder(commit);
     if (!existsSync(folder)) await buildRelease(commit, folder);

@@ -29,7 +29,6 @@ const byCall: Readonly<Record<string, Provide>> = {
   needNewestEtcd: () => otherEtcdLacks(newestVersions),
   needOldEtcd: installOldEtcd,
   startS3Server: () => buildS3Server(),
-  buildReleases: orReason(async () => (await import("../releases/releases.ts")).buildReleases()),
   buildLastRelease: orReason(async () => (await import("../releases/releases.ts")).buildLastRelease()),
   needNewestNpm: orReason(async () => (await import("../package/npms.ts")).needNewestNpm()),
   needOlderNpm: orReason(async () => (await import("../package/npms.ts")).needOlderNpm()),
