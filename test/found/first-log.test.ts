@@ -1,6 +1,8 @@
 import { expect, test } from "vitest";
 import { firstLogHazards } from "../../src/engine/plan/hazards/first-log.ts";
+import { withEmptyEntries } from "../../src/engine/steps/empty-entries.ts";
 import { joiningSettings } from "../../src/engine/steps/first-start.ts";
+import { FakeClock } from "../fake/fake-clock.ts";
 
 const withoutV2 = { "listen-peer-urls": "http://10.0.0.1:2380" };
 const bare = { ...withoutV2, "enable-v2": "true" };
@@ -64,4 +66,14 @@ test("that start has the owner's settings, with the member list in place of any 
     "initial-cluster": "a=http://10.0.0.1:2380,b=http://10.0.0.2:2380,b=http://b:2380,3f=http://10.0.0.3:2380",
     "initial-cluster-state": "existing",
   });
+});
+
+test("an idle cluster gets entries while that start waits for its member, and none after its failure", async () => {
+  const clock = new FakeClock();
+  const start = Promise.withResolvers<void>();
+  let entries = 0;
+  const alarms = async () => void ((entries += 1) === 3 && start.reject(new Error("did not catch up")));
+  await expect(withEmptyEntries({ alarms } as never, clock, start.promise)).rejects.toThrow("did not catch up");
+  await clock.sleep(60_000);
+  expect(entries).toBe(3);
 });

@@ -13,7 +13,8 @@ import { hasLastingCause } from "./explain-failure.ts";
 import { QuorumWatch, type Waiting } from "./quorum-watch.ts";
 import { Connecting, stalledMsAfter } from "./wait-for-connections.ts";
 import { changedSources } from "./changed-sources.ts";
-import { wakeJoiner, wakePauseMs } from "./wake-joiner.ts";
+import { entryPauseMs } from "../steps/empty-entries.ts";
+import { wakeJoiner } from "./wake-joiner.ts";
 import type { Watcher } from "./watcher.ts";
 import { reachableHost } from "../observe/observation.ts";
 import { clientFailure, isPastHope, unknownReadiness } from "./client-outcome.ts";
@@ -123,7 +124,7 @@ export async function waitForEffect(
     }
     if (now - started > (waiting.limitMs ?? timeoutMs)) throw await noEffect(step, watcher, now - started);
     const network = open.filter((source) => source !== "host");
-    if ((process === "starts" || process === "restarts") && network.length > 0 && now - wokenAt >= wakePauseMs) {
+    if ((process === "starts" || process === "restarts") && network.length > 0 && now - wokenAt >= entryPauseMs) {
       wokenAt = now;
       await wakeJoiner(step.member, waiting);
     }

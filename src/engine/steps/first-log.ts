@@ -12,6 +12,7 @@ import { memberNamed, type MemberSpec, type Spec } from "../../cluster-file/spec
 import type { Joining, SalvagedFile } from "../../data/salvage/order.ts";
 import { misleadingContainers, hasUnadvertisedPeers } from "../observe/advertised-peers.ts";
 import { restoreFolders } from "../observe/restore-folders.ts";
+import { withEmptyEntries } from "./empty-entries.ts";
 import { ownersProgramOf, startOnce } from "./first-start.ts";
 import { receiving } from "./new-data.ts";
 import type { StepContext } from "./step.ts";
@@ -40,7 +41,8 @@ export async function giveFirstLog(name: string, context: StepContext): Promise<
     );
   const program = hasUnadvertisedPeers(spec, hostOf, name) ? ownersProgramOf(spec, member) : undefined;
   await world.host(name).act(exchangeActions(member, program === undefined ? { entry } : {}, context));
-  if (program !== undefined) await startOnce(member, program, entry.listed, context);
+  if (program !== undefined)
+    await withEmptyEntries(entry.source, world.clock, startOnce(member, program, entry.listed, context));
 }
 
 /**
