@@ -171,6 +171,8 @@ test("all data is lost in a power failure, and the backup brings it back", { tim
   await cluster.must("backup");
   await powerFails(place);
   for (const { root } of place.nodes) await rm(join(root, "var/lib/etcd"), { recursive: true });
+  // As `kubeadm init` wrote it. The first recovery has left that of a node which joins.
+  await nameOnlyItself(place.nodes[0]);
   await powerReturns(place);
   await eventually(() => place.voters()).toEqual(["etcd-host0"]);
   await cluster.must("restore", "--yes");
