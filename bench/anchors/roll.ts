@@ -1,6 +1,7 @@
 /** A rolling restart as the operator would script it. */
 import { join } from "node:path";
-import { said, type Operator } from "../../test/lab/operator.ts";
+import type { Operator } from "../../test/lab/operator.ts";
+import { said } from "../../test/support/ended.ts";
 
 /** Restarts one member after the other over ssh, and waits for its health with etcdctl. @returns milliseconds */
 export async function rollByScript(operator: Operator): Promise<number> {

@@ -1,6 +1,7 @@
 /** Restores three hosts that have lost all data. */
 import { createLab } from "../../test/lab/lab.ts";
-import { Operator, said } from "../../test/lab/operator.ts";
+import { Operator } from "../../test/lab/operator.ts";
+import { said } from "../../test/support/ended.ts";
 import type { Case } from "../cases.ts";
 import { snapshotFiles } from "../snapshot-files.ts";
 import { backupIn } from "./restore.ts";

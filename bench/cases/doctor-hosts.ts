@@ -1,7 +1,8 @@
 /** The whole time of `quorate doctor` on three Linux hosts, of which one drops every packet. */
 import type { Diagnosis } from "../../src/engine/diagnosis/diagnosis.ts";
 import { createLab } from "../../test/lab/lab.ts";
-import { Operator, said } from "../../test/lab/operator.ts";
+import { Operator } from "../../test/lab/operator.ts";
+import { said } from "../../test/support/ended.ts";
 import type { Case } from "../cases.ts";
 import { figureOf } from "./doctor.ts";
 

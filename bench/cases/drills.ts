@@ -1,7 +1,8 @@
 /** The whole time of `quorate drill --all` on the tutorial's three hosts. */
 import { verdictsIn } from "../../test/lab/drill-traces.ts";
 import { createLab } from "../../test/lab/lab.ts";
-import { Operator, said } from "../../test/lab/operator.ts";
+import { Operator } from "../../test/lab/operator.ts";
+import { said } from "../../test/support/ended.ts";
 import { allDrills } from "../../src/cluster-file/drill.ts";
 import type { Case } from "../cases.ts";
 import { repeat } from "../measure.ts";

@@ -2,7 +2,8 @@
 import { join } from "node:path";
 import { createLab, type Lab } from "../../test/lab/lab.ts";
 import { project } from "../../test/lab/folders.ts";
-import { Operator, said } from "../../test/lab/operator.ts";
+import { Operator } from "../../test/lab/operator.ts";
+import { said } from "../../test/support/ended.ts";
 import { runTutorial, sshTrue, tutorialCertificates } from "../anchors/hosts.ts";
 import { rollByScript } from "../anchors/roll.ts";
 import type { Case } from "../cases.ts";

@@ -6,7 +6,8 @@ import { createKubeadmLab, isApiReady } from "../../test/lab/by-kubeadm.ts";
 import type { Ended } from "../../test/lab/execute.ts";
 import { project } from "../../test/lab/folders.ts";
 import type { Lab } from "../../test/lab/lab.ts";
-import { Operator, said } from "../../test/lab/operator.ts";
+import { Operator } from "../../test/lab/operator.ts";
+import { said } from "../../test/support/ended.ts";
 import type { Case } from "../cases.ts";
 import { repeat, takeTurns, type Figure } from "../measure.ts";
 

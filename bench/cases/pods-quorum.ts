@@ -2,10 +2,10 @@
 import { setTimeout as pause } from "node:timers/promises";
 import { isDeepStrictEqual } from "node:util";
 import { installClients } from "../../scripts/test-clients.mjs";
-import { createPodsLab, type PodPlace } from "../../test/lab/by-pods.ts";
+import { createPodsLab, type PodPlace } from "../../test/harness/drivers/pods.ts";
 import { execute, must } from "../../test/lab/execute.ts";
 import { inside, namespaceOf } from "../../test/lab/network.ts";
-import { said } from "../../test/lab/operator.ts";
+import { said } from "../../test/support/ended.ts";
 import type { Case } from "../cases.ts";
 import { main } from "../measured-build.ts";
 

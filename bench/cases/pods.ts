@@ -1,10 +1,10 @@
 /** `doctor --kube` on three pods, and the rebuild of one against the steps by hand. */
 import { isDeepStrictEqual } from "node:util";
 import { installClients } from "../../scripts/test-clients.mjs";
-import { createPodsLab, type PodPlace } from "../../test/lab/by-pods.ts";
+import { createPodsLab, type PodPlace } from "../../test/harness/drivers/pods.ts";
 import type { Ended } from "../../test/lab/execute.ts";
-import { said } from "../../test/lab/operator.ts";
-import { volumePath } from "../../test/lab/place.ts";
+import { said } from "../../test/support/ended.ts";
+import { volumePath } from "../../test/harness/drivers/containers.ts";
 import type { Case } from "../cases.ts";
 import { takeTurns, type Figure } from "../measure.ts";
 

@@ -3,7 +3,7 @@ import { execFile } from "node:child_process";
 import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { said, type Ended } from "../cli/quorate.ts";
+import { said, type Ended } from "../support/ended.ts";
 import { DatabaseCluster } from "../maintenance/database-cluster.ts";
 import { etcdFolder } from "../support/etcd-binaries.ts";
 import { onVersion } from "../support/matrix.ts";

@@ -6,7 +6,8 @@ import type { TlsMaterial } from "../etcd-client/client.ts";
 import { openCluster } from "../../src/adapters/etcd/grpc-cluster.ts";
 import { verdictLine } from "../workload/verdict-line.ts";
 import { ChangingSite, type Wanted } from "../changes/site.ts";
-import { healthLines, said } from "../cli/quorate.ts";
+import { healthLines } from "../cli/quorate.ts";
+import { said } from "../support/ended.ts";
 import { oneOf } from "../support/matrix.ts";
 
 const auth = `auth:

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { said } from "../cli/quorate.ts";
+import { said } from "../support/ended.ts";
 import { SecuredCluster } from "./secured-cluster.ts";
 import { everyPoint, oneOf, onVersion } from "../support/matrix.ts";
 

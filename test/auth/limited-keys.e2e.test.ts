@@ -5,7 +5,7 @@
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { said } from "../cli/quorate.ts";
+import { said } from "../support/ended.ts";
 import { HandedCluster, run } from "../export/handed-cluster.ts";
 import { etcdFolder } from "../support/etcd-binaries.ts";
 

@@ -2,7 +2,7 @@
 import { cpSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { said } from "../cli/quorate.ts";
+import { said } from "../support/ended.ts";
 import { DatabaseCluster } from "../maintenance/database-cluster.ts";
 
 // 3.5.30 gives its status only to the role root, and 3.6.16 to any certificate.

@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { parse } from "yaml";
-import { said, type Ended } from "../cli/quorate.ts";
+import { said, type Ended } from "../support/ended.ts";
 import { HandedCluster, run } from "../export/handed-cluster.ts";
 import { etcdFolder, needNewestEtcd, newestVersions } from "../support/etcd-binaries.ts";
 import { raiseAlarm, readsOnward, watchesOnward, type Holder } from "./past-roles.ts";

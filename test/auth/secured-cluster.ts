@@ -3,7 +3,8 @@ import { execFile } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { openClient, type EtcdClient } from "../etcd-client/client.ts";
-import { LocalOperator, said, type Ended } from "../cli/quorate.ts";
+import { LocalOperator } from "../cli/quorate.ts";
+import { said, type Ended } from "../support/ended.ts";
 import { etcdFolder } from "../support/etcd-binaries.ts";
 import { acceptingWeakRoles } from "../support/weak-roles.ts";
 

@@ -4,7 +4,7 @@ import { once } from "node:events";
 import { appendFileSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
-import { said } from "../cli/quorate.ts";
+import { said } from "../support/ended.ts";
 import { DatabaseCluster } from "../maintenance/database-cluster.ts";
 import { etcdFolder } from "../support/etcd-binaries.ts";
 

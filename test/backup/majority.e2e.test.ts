@@ -1,7 +1,7 @@
 /** A backup has the data of the majority, or says that it may not. Each test goes on with the cluster of the last. */
 import { afterAll, beforeAll, expect, test } from "vitest";
 import type { BackupState } from "../../src/index.ts";
-import { said } from "../cli/quorate.ts";
+import { said } from "../support/ended.ts";
 import { AlarmType } from "../etcd-client/client.ts";
 import { DatabaseCluster } from "../maintenance/database-cluster.ts";
 import { until } from "../support/until.ts";

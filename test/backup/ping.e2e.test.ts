@@ -3,7 +3,7 @@ import { execFileSync } from "node:child_process";
 import { readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { afterAll, expect, onTestFinished, test } from "vitest";
 import { openWorld } from "../../src/world/open.ts";
-import { said } from "../cli/quorate.ts";
+import { said } from "../support/ended.ts";
 import { startReceiver } from "../monitor/receiver.ts";
 import { eventually, startMonitor } from "../monitor/started.ts";
 import { BackupSite } from "./site.ts";

@@ -3,7 +3,8 @@ import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import { expect } from "vitest";
 import type { Member } from "../../src/adapters/etcd/cluster.ts";
 import { loadSpec, openWorld, type BackupState, type Spec, type World } from "../../src/index.ts";
-import { LocalOperator, said, type Ended } from "../cli/quorate.ts";
+import { LocalOperator } from "../cli/quorate.ts";
+import { said, type Ended } from "../support/ended.ts";
 import { etcdFolder } from "../support/etcd-binaries.ts";
 import { freePorts } from "../support/free-ports.ts";
 

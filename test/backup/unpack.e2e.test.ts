@@ -3,7 +3,8 @@ import { execFileSync } from "node:child_process";
 import { copyFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { LocalOperator, said } from "../cli/quorate.ts";
+import { LocalOperator } from "../cli/quorate.ts";
+import { said } from "../support/ended.ts";
 import { realEtcd } from "../support/real-etcd.ts";
 
 test("restores the tar.gz of a data folder, and names the write that only its log has", async () => {

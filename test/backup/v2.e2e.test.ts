@@ -8,7 +8,7 @@ import { text } from "node:stream/consumers";
 import { generateX25519Identity, identityToRecipient } from "age-encryption";
 import { expect, onTestFinished, test } from "vitest";
 import { ChangingSite } from "../changes/site.ts";
-import { said } from "../cli/quorate.ts";
+import { said } from "../support/ended.ts";
 import { etcdFolder } from "../support/etcd-binaries.ts";
 import { freePorts } from "../support/free-ports.ts";
 import { until } from "../support/until.ts";

@@ -1,6 +1,7 @@
 /** A rolling restart with a setting with which etcd does not start. */
 import { afterEach, describe, expect, it } from "vitest";
-import { healthLines, said } from "../cli/quorate.ts";
+import { healthLines } from "../cli/quorate.ts";
+import { said } from "../support/ended.ts";
 import { ChangingSite } from "./site.ts";
 
 const members = ["m0", "m1", "m2"];

@@ -1,7 +1,7 @@
 /** Kills quorate at step boundaries of changes to a running cluster, and runs it again until the change is complete. */
 import { rmSync } from "node:fs";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { said } from "../cli/quorate.ts";
+import { said } from "../support/ended.ts";
 import { explores } from "../support/matrix.ts";
 import { ChangingSite } from "./site.ts";
 

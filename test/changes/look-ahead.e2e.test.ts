@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { afterAll, afterEach, describe, expect, it } from "vitest";
 import { openCluster } from "../../src/adapters/etcd/grpc-cluster.ts";
 import { differences } from "../../src/engine/steps/compare-members.ts";
-import { said } from "../cli/quorate.ts";
+import { said } from "../support/ended.ts";
 import { etcdFolder } from "../support/etcd-binaries.ts";
 import { onVersion } from "../support/matrix.ts";
 import { realEtcd, type RealEtcd } from "../support/real-etcd.ts";

@@ -4,7 +4,7 @@ import { copyFileSync, renameSync } from "node:fs";
 import { join } from "node:path";
 import { afterEach, expect, it } from "vitest";
 import { commandsFor } from "../../src/adapters/host/commands/commands.ts";
-import { said } from "../cli/quorate.ts";
+import { said } from "../support/ended.ts";
 import { etcdFolder } from "../support/etcd-binaries.ts";
 import { until } from "../support/until.ts";
 import { ChangingSite } from "./site.ts";

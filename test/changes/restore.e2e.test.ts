@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { said } from "../cli/quorate.ts";
+import { said } from "../support/ended.ts";
 import { AlarmType } from "../etcd-client/client.ts";
 import { everyPoint, oneOf } from "../support/matrix.ts";
 import { ChangingSite } from "./site.ts";

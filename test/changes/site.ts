@@ -3,7 +3,8 @@ import { mkdirSync, readdirSync, readFileSync, readlinkSync, rmSync, writeFileSy
 import { join } from "node:path";
 import { openClient, type EtcdClient, type TlsMaterial } from "../etcd-client/client.ts";
 import { startWorkload, type Workload } from "../workload/clients/workload.ts";
-import { LocalOperator, type Ended } from "../cli/quorate.ts";
+import { LocalOperator } from "../cli/quorate.ts";
+import type { Ended } from "../support/ended.ts";
 import { acceptingWeakRoles } from "../support/weak-roles.ts";
 import { freePorts } from "../support/free-ports.ts";
 import { until } from "../support/until.ts";

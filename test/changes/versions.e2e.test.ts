@@ -2,7 +2,7 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { compareVersions } from "../../src/base/versions/versions.ts";
 import { verdictLine } from "../workload/verdict-line.ts";
-import { said } from "../cli/quorate.ts";
+import { said } from "../support/ended.ts";
 import { ChangingSite } from "./site.ts";
 
 const members = ["m0", "m1", "m2"];

@@ -4,7 +4,8 @@ import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { etcdFolder } from "../support/etcd-binaries.ts";
 import { until } from "../support/until.ts";
-import { LocalOperator, said, type Ended } from "./quorate.ts";
+import { LocalOperator } from "./quorate.ts";
+import { said, type Ended } from "../support/ended.ts";
 
 /** Failures that quorate did not cause: the error names the cause, and the suggested command repairs the member. */
 describe("a broken member", () => {

@@ -9,7 +9,7 @@ import { DatabaseCluster } from "../maintenance/database-cluster.ts";
 import { until } from "../support/until.ts";
 import { fillQuota } from "../harness/faults.ts";
 import { harm } from "../harness/harms.ts";
-import { said } from "./quorate.ts";
+import { said } from "../support/ended.ts";
 
 const page = readFileSync(new URL("../../docs/emergencies.md", import.meta.url), "utf8");
 const cluster = new DatabaseCluster("3.5.30");

@@ -3,7 +3,8 @@ import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { until } from "../support/until.ts";
-import { LocalOperator, said } from "./quorate.ts";
+import { LocalOperator } from "./quorate.ts";
+import { said } from "../support/ended.ts";
 
 const operator = new LocalOperator();
 const print = async (...args: readonly string[]): Promise<string> => said(await operator.quorate(...args));

@@ -2,7 +2,8 @@ import { spawn, type ChildProcess } from "node:child_process";
 import { once } from "node:events";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { until } from "../support/until.ts";
-import { healthLines, LocalOperator, said } from "./quorate.ts";
+import { healthLines, LocalOperator } from "./quorate.ts";
+import { said } from "../support/ended.ts";
 
 /** What an operator does at a terminal during a run: press Ctrl-C, use a second terminal, answer a question. */
 describe("interactive use", () => {

@@ -6,7 +6,8 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { etcdFolder } from "../support/etcd-binaries.ts";
 import { until } from "../support/until.ts";
 import { onVersion } from "../support/matrix.ts";
-import { healthLines, LocalOperator, said } from "./quorate.ts";
+import { healthLines, LocalOperator } from "./quorate.ts";
+import { said } from "../support/ended.ts";
 
 /** One cluster on this machine from `plan` to `destroy`. Each test continues from the state that the last one left. */
 describe.each(onVersion("3.5.30"))("three members of etcd %s on this machine", (version) => {

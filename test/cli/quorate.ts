@@ -9,17 +9,12 @@ import { fileURLToPath } from "node:url";
 import { etcdFolder } from "../support/etcd-binaries.ts";
 import { demandDescribed } from "./output.ts";
 import { crashingQuorate } from "../support/crashing.ts";
+import { said, type Ended } from "../support/ended.ts";
 import { freePorts } from "../support/free-ports.ts";
 import { plainOutput } from "../support/plain-output.ts";
 import { acceptingWeakRoles } from "../support/weak-roles.ts";
 
 const built = fileURLToPath(new URL("../../dist/cli/main.js", import.meta.url));
-
-export interface Ended {
-  readonly code: number;
-  readonly stdout: string;
-  readonly stderr: string;
-}
 
 /** Runs quorate in a folder with a cluster file whose members are processes on this machine. */
 export class LocalOperator {
@@ -132,9 +127,6 @@ export class LocalOperator {
     rmSync(this.folder, { recursive: true, force: true });
   }
 }
-
-/** The message of a failed assertion. */
-export const said = ({ code, stdout, stderr }: Ended): string => `exit ${code}\n${stdout}\n${stderr}`;
 
 export const healthLines =
   /^https:\/\/127\.0\.0\.1:\d+ is healthy: successfully committed proposal: took = [\d.]+(µs|ms|s)$/gm;

@@ -4,7 +4,8 @@ import { join } from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
 import { etcdFolder } from "../support/etcd-binaries.ts";
 import { onVersion } from "../support/matrix.ts";
-import { LocalOperator, said } from "./quorate.ts";
+import { LocalOperator } from "./quorate.ts";
+import { said } from "../support/ended.ts";
 
 describe.each(onVersion("3.5.30"))("three members of etcd %s on this machine", (version) => {
   const operator = new LocalOperator();

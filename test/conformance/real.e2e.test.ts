@@ -2,7 +2,8 @@ import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { LocalOperator, said } from "../cli/quorate.ts";
+import { LocalOperator } from "../cli/quorate.ts";
+import { said } from "../support/ended.ts";
 import { until } from "../support/until.ts";
 
 const names = ["etcd-0", "etcd-1", "etcd-2"] as const;

@@ -2,7 +2,8 @@
 import { existsSync, mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { LocalOperator, said } from "../cli/quorate.ts";
+import { LocalOperator } from "../cli/quorate.ts";
+import { said } from "../support/ended.ts";
 import { realEtcd } from "../support/real-etcd.ts";
 
 test("kubectl runs only when a flag names Kubernetes", { tags: ["promise/kubectl-on-request"] }, async () => {

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { SecuredCluster } from "../auth/secured-cluster.ts";
 import { quorate } from "../cli/memory-terminal.ts";
-import { said } from "../cli/quorate.ts";
+import { said } from "../support/ended.ts";
 import { openClient } from "../etcd-client/client.ts";
 import { freePorts } from "../support/free-ports.ts";
 import { realEtcd, type RealEtcd } from "../support/real-etcd.ts";

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { open } from "../../src/index.ts";
 import type { RestoreKeysOptions } from "../../src/jobs/keys/restore.ts";
-import { said } from "../cli/quorate.ts";
+import { said } from "../support/ended.ts";
 import { until } from "../support/until.ts";
 import { LeasedCluster, lineOfType } from "./leased-cluster.ts";
 

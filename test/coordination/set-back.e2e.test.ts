@@ -2,7 +2,7 @@
 import { execFileSync } from "node:child_process";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { said } from "../cli/quorate.ts";
+import { said } from "../support/ended.ts";
 import { recover } from "../recovery/broken-cluster.ts";
 import { etcdFolder } from "../support/etcd-binaries.ts";
 import { needProgram } from "../support/programs.ts";

@@ -7,7 +7,8 @@ import { expect } from "vitest";
 import { swapFile } from "../../src/base/files/durable-file.ts";
 import { until } from "../lab/execute.ts";
 import { project } from "../lab/folders.ts";
-import { said, type Operator } from "../lab/operator.ts";
+import type { Operator } from "../lab/operator.ts";
+import { said } from "../support/ended.ts";
 import { clientOptions } from "../workload/child.ts";
 import { contentFaults, orderFaults, type Answer, type Stored, type Written } from "./known-content.ts";
 

@@ -3,7 +3,7 @@ import { expect } from "vitest";
 import type { Cluster } from "../harness/cluster.ts";
 import type { OwnUnits } from "../harness/drivers/own-units.ts";
 import type { LabHost } from "../lab/host.ts";
-import { said } from "../lab/operator.ts";
+import { said } from "../support/ended.ts";
 import { diagnosisIn, type PrintedDiagnosis } from "../recovery/output.ts";
 
 export const hostsOf = ({ place: { lab } }: Cluster<OwnUnits>): [LabHost, LabHost, LabHost] => [

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { generateX25519Identity, identityToRecipient } from "age-encryption";
 import { expect } from "vitest";
 import type { BackupRow } from "../../src/data/backup/rows.ts";
-import { said } from "../lab/operator.ts";
+import { said } from "../support/ended.ts";
 import type { Cluster } from "../harness/cluster.ts";
 import type { OwnUnits } from "../harness/drivers/own-units.ts";
 

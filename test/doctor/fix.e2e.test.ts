@@ -10,7 +10,8 @@ import type { Cluster } from "../harness/cluster.ts";
 import { processes } from "../harness/drivers/processes.ts";
 import { insist, makeLeader } from "../harness/etcdctl.ts";
 import { testOn } from "../harness/fixture.ts";
-import { said, type Answer, type Driver } from "../harness/place.ts";
+import type { Driver } from "../harness/place.ts";
+import { said, type Ended } from "../support/ended.ts";
 import { until } from "../support/until.ts";
 import { harm } from "../harness/harms.ts";
 
@@ -70,7 +71,7 @@ test("only starts a member whose damaged database was put right after a failed s
 });
 
 /** Runs `doctor --fix`, while another process takes the peer port of etcd-1, which must be down. */
-async function fixWhileTaken(cluster: Cluster, isDue = () => true): Promise<Answer> {
+async function fixWhileTaken(cluster: Cluster, isDue = () => true): Promise<Ended> {
   const peerPort = /etcd-1, \w+:\/\/[\d.]+:(\d+)/.exec(await listIn(cluster.place))?.[1];
   const running = cluster.run(...fixing, "--yes");
   await until(isDue);

@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
-import { said } from "../cli/quorate.ts";
+import { said } from "../support/ended.ts";
 import { BrokenCluster } from "../recovery/broken-cluster.ts";
 import { until } from "../support/until.ts";
 import { databaseIn, overwrite } from "../harness/harms.ts";

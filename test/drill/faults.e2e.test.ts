@@ -9,7 +9,7 @@ import { fileContext } from "../../src/jobs/connect/file-context.ts";
 import { drill } from "../../src/jobs/drill/drill.ts";
 import type { History } from "../../src/jobs/drill/history.ts";
 import { demandDescribed } from "../cli/output.ts";
-import { said } from "../cli/quorate.ts";
+import { said } from "../support/ended.ts";
 import { DatabaseCluster } from "../maintenance/database-cluster.ts";
 import { until } from "../support/until.ts";
 import { clientOptions } from "../workload/child.ts";

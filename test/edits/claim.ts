@@ -1,5 +1,5 @@
 /** Reads from the output of `quorate up --json` how quorate says that the run has ended. */
-import type { Ended } from "../cli/quorate.ts";
+import type { Ended } from "../support/ended.ts";
 import type { End } from "./edit.ts";
 
 interface Problem {

@@ -3,7 +3,7 @@ import { createHash, X509Certificate } from "node:crypto";
 import { existsSync, readFileSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
 import { writtenPrefix } from "../cases/writer.ts";
-import type { Ended } from "../cli/quorate.ts";
+import type { Ended } from "../support/ended.ts";
 import type { File, FileMember, FileTls, Pair } from "./edit.ts";
 import { numberOf, urlOf, type EditSite } from "./site.ts";
 

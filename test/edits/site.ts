@@ -1,6 +1,6 @@
 /** A local cluster whose file is edited, and the way in which a client reaches it under each file. */
 import { writeFileSync } from "node:fs";
-import type { Ended } from "../cli/quorate.ts";
+import type { Ended } from "../support/ended.ts";
 import { Site } from "../truth/site.ts";
 import type { File, FileMember } from "./edit.ts";
 

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { parse, stringify } from "yaml";
 import type { QuorateError } from "../../src/index.ts";
-import { said } from "../cli/quorate.ts";
+import { said } from "../support/ended.ts";
 import { clients, needClients } from "../recovery/real-clients.ts";
 import { HandedCluster, run, variablesIn } from "./handed-cluster.ts";
 

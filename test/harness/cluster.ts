@@ -2,7 +2,11 @@
 import { expect } from "vitest";
 import { putKeys, type Keys } from "./etcdctl.ts";
 import { expectWhole } from "./judge.ts";
-import { said, type Answer, type Driver, type Terminal } from "./place.ts";
+import type { Driver, Terminal } from "./place.ts";
+import { said, type Ended } from "../support/ended.ts";
+
+/** `doctor --fix` with a short sample. */
+export const fixWords = ["doctor", "--sample", "0.5", "--fix"] as const;
 
 export class Cluster<Place extends Driver = Driver> {
   readonly place: Place;
@@ -38,7 +42,7 @@ export class Cluster<Place extends Driver = Driver> {
   }
 
   /** Runs quorate with the flags that name the cluster. */
-  async run(...words: readonly string[]): Promise<Answer> {
+  async run(...words: readonly string[]): Promise<Ended> {
     const args = [...words, ...this.terminal.words];
     const ended = await this.terminal.quorate(args);
     this.transcript.push(`$ quorate ${args.join(" ")}\n${said(ended)}`);
@@ -47,14 +51,14 @@ export class Cluster<Place extends Driver = Driver> {
   }
 
   /** As `run`, and it must exit with 0. */
-  async must(...words: readonly string[]): Promise<Answer> {
+  async must(...words: readonly string[]): Promise<Ended> {
     const ended = await this.run(...words);
     expect(ended.code, said(ended)).toBe(0);
     return ended;
   }
 
   /** As `run`, and it must fail with this text, such as an error's code. */
-  async fails(text: string, ...words: readonly string[]): Promise<Answer> {
+  async fails(text: string, ...words: readonly string[]): Promise<Ended> {
     const ended = await this.run(...words);
     expect(said(ended)).toContain(text);
     expect(ended.code, said(ended)).not.toBe(0);
@@ -62,8 +66,8 @@ export class Cluster<Place extends Driver = Driver> {
   }
 
   /** Runs `doctor --fix --yes` with a short sample. */
-  fix(...flags: readonly string[]): Promise<Answer> {
-    return this.run("doctor", "--sample", "0.5", "--fix", "--yes", ...flags);
+  fix(...flags: readonly string[]): Promise<Ended> {
+    return this.run(...fixWords, "--yes", ...flags);
   }
 
   /** The IDs of doctor's findings. */
@@ -74,14 +78,14 @@ export class Cluster<Place extends Driver = Driver> {
   }
 
   /** After this command, the judge finds the cluster whole, the owner's objects are the same, and a write is taken. */
-  async expectWhole(after: Answer): Promise<void> {
+  async expectWhole(after: Ended): Promise<void> {
     expect.soft(await this.place.objects(), "the owner's objects").toEqual(this.objects);
     await expectWhole(this.place, this.keys, said(after));
     await this.write();
   }
 
   /** As `expectWhole`, and the command has exited with 0. */
-  async expectRepaired(after: Answer): Promise<void> {
+  async expectRepaired(after: Ended): Promise<void> {
     expect.soft(after.code, said(after)).toBe(0);
     await this.expectWhole(after);
   }

@@ -1,11 +1,6 @@
 /** What the harness needs of a place where etcd runs. A fault or a check asks only for the part that it uses. */
 import type { ExecuteOptions } from "../lab/execute.ts";
-
-export interface Answer {
-  readonly code: number;
-  readonly stdout: string;
-  readonly stderr: string;
-}
+import type { Ended } from "../support/ended.ts";
 
 export interface WithFiles<Member = string> {
   /** The member's data directory, as this process finds it. */
@@ -18,7 +13,7 @@ export interface WithEtcdctl {
   /** By the names that etcd lists. */
   readonly members: readonly string[];
   /** Runs etcdctl against this member alone. */
-  etcdctl(member: string, args: readonly string[], input?: string): Promise<Answer>;
+  etcdctl(member: string, args: readonly string[], input?: string): Promise<Ended>;
 }
 
 export interface WithStop {
@@ -36,7 +31,7 @@ export interface Terminal {
   /** The flags that name the cluster there. */
   readonly words: readonly string[];
   /** Runs quorate with exactly these arguments. */
-  quorate(args: readonly string[], options?: ExecuteOptions): Promise<Answer>;
+  quorate(args: readonly string[], options?: ExecuteOptions): Promise<Ended>;
 }
 
 /** A running cluster in one kind of place, with its operator's terminal. `drivers` has one for each kind. */
@@ -50,6 +45,3 @@ export interface Driver extends WithFiles, WithEtcdctl, Terminal {
   /** Removes the cluster with its data. */
   remove(): Promise<void>;
 }
-
-/** The exit code and the output, for the message of a failed assertion. */
-export const said = ({ code, stdout, stderr }: Answer): string => `exit ${code}\n${stdout}\n${stderr}`;

@@ -2,20 +2,21 @@
 import { join } from "node:path";
 import { expect } from "vitest";
 import { consenting, withYes } from "./advice/consent.ts";
-import type { Cluster } from "./cluster.ts";
+import { fixWords, type Cluster } from "./cluster.ts";
 import type { Units } from "./drivers/units.ts";
 import { insist, makeLeader, putKeys } from "./etcdctl.ts";
 import type { Fault } from "./faults.ts";
 import type { ClusterTest } from "./fixture.ts";
 import { harm } from "./harms.ts";
 import { expectWhole, setAsideOf } from "./judge.ts";
-import type { Answer, Driver } from "./place.ts";
+import type { Driver } from "./place.ts";
+import type { Ended } from "../support/ended.ts";
 
 export type Repair = "doctor --fix" | "recover";
 
 /** Runs the repair with consent, and gives the cluster's name if quorate asks for it. */
-export function repair(cluster: Cluster, how: Repair): Promise<Answer> {
-  const words = how === "recover" ? ["recover"] : ["doctor", "--sample", "0.5", "--fix"];
+export function repair(cluster: Cluster, how: Repair): Promise<Ended> {
+  const words = how === "recover" ? ["recover"] : fixWords;
   return consenting((args) => cluster.run(...args), withYes(words));
 }
 

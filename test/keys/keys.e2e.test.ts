@@ -8,7 +8,7 @@ import { applyKeys, surveyKeys } from "../../src/jobs/keys/write-keys.ts";
 import { survey } from "../../src/jobs/run/survey/survey.ts";
 import { plan } from "../../src/index.ts";
 import { archivedCluster, rangeAt, type ArchivedCluster } from "../archive/archived-cluster.ts";
-import { said } from "../cli/quorate.ts";
+import { said } from "../support/ended.ts";
 
 let cluster: ArchivedCluster;
 let other: ArchivedCluster | undefined;

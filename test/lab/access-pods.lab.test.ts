@@ -6,8 +6,8 @@ import { join } from "node:path";
 import { afterAll, expect } from "vitest";
 import { needClients } from "../recovery/real-clients.ts";
 import { testOn } from "../harness/fixture.ts";
-import { said } from "../harness/place.ts";
-import { createPodsLab, type PodPlace } from "./by-pods.ts";
+import { said } from "../support/ended.ts";
+import { createPodsLab, type PodPlace } from "../harness/drivers/pods.ts";
 import { project } from "./folders.ts";
 
 needClients();

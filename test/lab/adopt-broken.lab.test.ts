@@ -9,11 +9,10 @@ import { recover } from "../disasters/recovering.ts";
 import { trust } from "./adopt-each.ts";
 import { tutorialCertificates, type TutorialFiles } from "./by-hand.ts";
 import { buildByRow, type Row } from "./by-row.ts";
-import type { Answer } from "../harness/place.ts";
+import { said, type Ended } from "../support/ended.ts";
 import { until } from "./execute.ts";
 import type { LabHost } from "./host.ts";
 import { createLab } from "./lab.ts";
-import { said } from "./operator.ts";
 
 let cluster: Cluster<OwnUnits>;
 let files: TutorialFiles;
@@ -31,9 +30,9 @@ afterAll(() => cluster.place.lab.destroy());
 const onAll = (script: string): Promise<string[]> => Promise.all(hosts.map((host) => host.must(script)));
 const stop = "systemctl kill -s KILL kv; systemctl stop kv";
 const wipe = `${stop}; rm -rf /srv/kv/*`;
-const words = (ended: Answer): string => said(ended).replace(/\s+/g, " ");
+const words = (ended: Ended): string => said(ended).replace(/\s+/g, " ");
 
-const etcdctl = (host: LabHost, ...args: readonly string[]): Promise<Answer> =>
+const etcdctl = (host: LabHost, ...args: readonly string[]): Promise<Ended> =>
   cluster.place.lab.run(
     [join(cluster.place.operator.etcd, "etcdctl"), ...trust, `--endpoints=https://${host.address}:2379`, ...args],
     {

@@ -7,7 +7,8 @@ import { trust } from "./adopt-each.ts";
 import { buildByTutorial, tutorialCertificates } from "./by-hand.ts";
 import { nothingToDo } from "./change.ts";
 import { createLab, type Lab } from "./lab.ts";
-import { Operator, said } from "./operator.ts";
+import { Operator } from "./operator.ts";
+import { said } from "../support/ended.ts";
 
 let lab: Lab;
 let operator: Operator;

@@ -10,7 +10,8 @@ import { buildByRow, type Row } from "./by-row.ts";
 import { containers, rows, staticPods } from "./rows.ts";
 import { needClients } from "../recovery/real-clients.ts";
 import { createLab, tutorialHosts, type Lab } from "./lab.ts";
-import { Operator, said } from "./operator.ts";
+import { Operator } from "./operator.ts";
+import { said } from "../support/ended.ts";
 
 const byRow =
   (row: Row) =>

@@ -7,7 +7,8 @@ import { afterAll, beforeAll, expect, test } from "vitest";
 import { tutorialCertificates } from "./by-hand.ts";
 import { buildByRow, type Row } from "./by-row.ts";
 import { createLab, type Lab } from "./lab.ts";
-import { Operator, said } from "./operator.ts";
+import { Operator } from "./operator.ts";
+import { said } from "../support/ended.ts";
 
 /** etcd runs as root on files of another user, with a second client port. */
 const row: Row = {

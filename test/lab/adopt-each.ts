@@ -11,7 +11,8 @@ import { tutorialCertificates } from "./by-hand.ts";
 import { buildByRow, type Row } from "./by-row.ts";
 import { nothingToDo, underLoad } from "./change.ts";
 import { createLab, tutorialHosts, type Lab } from "./lab.ts";
-import { Operator, said } from "./operator.ts";
+import { Operator } from "./operator.ts";
+import { said } from "../support/ended.ts";
 import { withPeers } from "./rows.ts";
 
 export const trust = ["--cacert", "ca.pem", "--cert", "etcd.pem", "--key", "etcd-key.pem"];

@@ -8,7 +8,8 @@ import { buildByRow } from "./by-row.ts";
 import { settings, twoClusters } from "./rows.ts";
 import type { Ended } from "./execute.ts";
 import { createLab, tutorialHosts, type Lab } from "./lab.ts";
-import { Operator, said } from "./operator.ts";
+import { Operator } from "./operator.ts";
+import { said } from "../support/ended.ts";
 
 adoptEach(settings);
 

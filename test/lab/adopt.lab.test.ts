@@ -10,7 +10,8 @@ import { buildByLayout } from "./by-layout.ts";
 import { members, nothingToDo, underLoad } from "./change.ts";
 import { Guide } from "./guide.ts";
 import { createLab, type Lab } from "./lab.ts";
-import { healthLine, Operator, said } from "./operator.ts";
+import { healthLine, Operator } from "./operator.ts";
+import { said } from "../support/ended.ts";
 
 /** A lab, and an operator without a cluster file. */
 async function withoutFile(of?: Parameters<typeof Operator.of>[1]): Promise<{ lab: Lab; operator: Operator }> {

@@ -3,9 +3,9 @@ import { afterAll, beforeAll, describe, expect } from "vitest";
 import { needClients } from "../recovery/real-clients.ts";
 import { harm, harms } from "../harness/harms.ts";
 import { testOn } from "../harness/fixture.ts";
-import { said } from "../harness/place.ts";
-import { createDockerLab, type DockerLab } from "./by-docker.ts";
-import { slowlyUntil } from "./place.ts";
+import { said } from "../support/ended.ts";
+import { createDockerLab, type DockerLab } from "../harness/drivers/docker.ts";
+import { slowlyUntil } from "../harness/drivers/containers.ts";
 import { Units } from "../harness/drivers/units.ts";
 import { tutorial } from "./set-ups/on-hosts.ts";
 

@@ -2,8 +2,8 @@
 import { afterAll } from "vitest";
 import { needClients } from "../recovery/real-clients.ts";
 import { repairsIn } from "./anywhere.ts";
-import { createDockerLab } from "./by-docker.ts";
-import { plain, secured } from "./place.ts";
+import { createDockerLab } from "../harness/drivers/docker.ts";
+import { plain, secured } from "../harness/drivers/containers.ts";
 
 needClients();
 const site = await createDockerLab();

@@ -5,8 +5,8 @@
 import { afterAll } from "vitest";
 import { needClients } from "../recovery/real-clients.ts";
 import { repairsIn } from "./anywhere.ts";
-import { createPodsLab } from "./by-pods.ts";
-import { plain, secured } from "./place.ts";
+import { createPodsLab } from "../harness/drivers/pods.ts";
+import { plain, secured } from "../harness/drivers/containers.ts";
 
 needClients();
 const site = await createPodsLab();

@@ -2,9 +2,9 @@
 import { describe, expect } from "vitest";
 import { testOn, type ClusterTest } from "../harness/fixture.ts";
 import { setAsideOf } from "../harness/judge.ts";
-import { said } from "../harness/place.ts";
+import { said } from "../support/ended.ts";
 import { bySeed, explores } from "../support/matrix.ts";
-import type { Place } from "./place.ts";
+import type { Place } from "../harness/drivers/containers.ts";
 
 export interface Variant {
   readonly title: string;

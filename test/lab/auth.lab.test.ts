@@ -6,7 +6,8 @@ import { underLoad } from "./change.ts";
 import type { Ended } from "./execute.ts";
 import { Guide } from "./guide.ts";
 import { createLab, type Lab } from "./lab.ts";
-import { Operator, said } from "./operator.ts";
+import { Operator } from "./operator.ts";
+import { said } from "../support/ended.ts";
 
 describe("authentication under client load", () => {
   const guide = new Guide("clients", "Users and roles");

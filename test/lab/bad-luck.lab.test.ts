@@ -4,7 +4,8 @@ import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } fr
 import type { Ended } from "./execute.ts";
 import { fillDisk, heal, mendDisk, noExec, partition, readOnly } from "./faults.ts";
 import { createLab, type Lab } from "./lab.ts";
-import { healthLine, Operator, said } from "./operator.ts";
+import { healthLine, Operator } from "./operator.ts";
+import { said } from "../support/ended.ts";
 import { snapshot } from "./snapshot.ts";
 
 let lab: Lab;

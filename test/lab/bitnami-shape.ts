@@ -5,10 +5,10 @@ import { mkdir, rename, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { bitnamiSet, certificates, type ChartValues } from "../migrate/chart.ts";
 import { testAuthority } from "../support/test-certificates.ts";
-import { PodPlace, type PodOptions, type PodsLab } from "./by-pods.ts";
+import { PodPlace, type PodOptions, type PodsLab } from "../harness/drivers/pods.ts";
 import type { Ended } from "./execute.ts";
 import { imageLoader, type Image } from "./images.ts";
-import { quoted } from "./place.ts";
+import { quoted } from "../harness/drivers/containers.ts";
 import { chartScripts, etcdWithShell, hookDirectory } from "./pod-shapes.ts";
 
 const asRoot = `flags=

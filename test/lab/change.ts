@@ -5,7 +5,8 @@ import type { Verdict } from "../../src/jobs/drill/verdict.ts";
 import type { ProcessOptions } from "../workload/process.ts";
 import { startLabClients } from "../workload/lab-clients.ts";
 import type { GuideAction } from "./guide.ts";
-import { said, type Operator } from "./operator.ts";
+import type { Operator } from "./operator.ts";
+import { said } from "../support/ended.ts";
 
 /** Milliseconds of load without a change: before the change, and at most after it. */
 const [before, mostAfter] = [1_000, 5_000];

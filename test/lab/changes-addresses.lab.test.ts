@@ -5,7 +5,8 @@ import { nothingToDo, voters } from "./change.ts";
 import { must } from "./execute.ts";
 import { createLab, tutorialHosts, type Lab } from "./lab.ts";
 import { namespaceOf } from "./network.ts";
-import { Operator, said } from "./operator.ts";
+import { Operator } from "./operator.ts";
+import { said } from "../support/ended.ts";
 
 /** A new address in the same subnet, because the lab's router has no other routes. */
 const moved = (address: string): string => address.replace(/\d+$/, (last) => String(Number(last) + 100));

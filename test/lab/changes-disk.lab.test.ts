@@ -5,7 +5,8 @@ import { heldUnit } from "../../src/engine/observe/held-unit.ts";
 import { underLoad, voters } from "./change.ts";
 import type { LabHost } from "./host.ts";
 import { createLab, tutorialHosts, type Lab } from "./lab.ts";
-import { Operator, said } from "./operator.ts";
+import { Operator } from "./operator.ts";
+import { said } from "../support/ended.ts";
 
 const unit = "/etc/systemd/system/etcd.service";
 

@@ -5,7 +5,8 @@ import { members, nothingToDo, underLoad, voters } from "./change.ts";
 import { ourUnits } from "./fault-places.ts";
 import { Guide } from "./guide.ts";
 import { createLab, tutorialHosts, type Lab } from "./lab.ts";
-import { Operator, said } from "./operator.ts";
+import { Operator } from "./operator.ts";
+import { said } from "../support/ended.ts";
 
 const three = tutorialHosts.map(({ name }) => name);
 

@@ -3,7 +3,8 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { leadBy, members, underLoad, voters } from "./change.ts";
 import { Guide } from "./guide.ts";
 import { createLab, tutorialHosts, type Lab } from "./lab.ts";
-import { Operator, said } from "./operator.ts";
+import { Operator } from "./operator.ts";
+import { said } from "../support/ended.ts";
 
 const three = tutorialHosts.map(({ name }) => name);
 

@@ -6,7 +6,8 @@ import { startLabClients } from "../workload/lab-clients.ts";
 import { nothingToDo } from "./change.ts";
 import { Guide, type GuideAction } from "./guide.ts";
 import { createLab, type Lab } from "./lab.ts";
-import { Operator, said } from "./operator.ts";
+import { Operator } from "./operator.ts";
+import { said } from "../support/ended.ts";
 
 describe("a cluster without TLS", () => {
   let lab: Lab;

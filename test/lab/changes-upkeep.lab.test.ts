@@ -7,7 +7,8 @@ import { leadBy, members, nothingToDo, underLoad, voters } from "./change.ts";
 import type { Ended } from "./execute.ts";
 import { Guide } from "./guide.ts";
 import { createLab, type Lab } from "./lab.ts";
-import { Operator, said } from "./operator.ts";
+import { Operator } from "./operator.ts";
+import { said } from "../support/ended.ts";
 
 /** A small quota, which is soon exceeded. A corrupt member can start. */
 const settings = `etcd:

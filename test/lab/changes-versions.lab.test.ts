@@ -4,7 +4,8 @@ import { archivesOf } from "./archives.ts";
 import { leadBy, members, nothingToDo, underLoad } from "./change.ts";
 import { Guide } from "./guide.ts";
 import { createLab, type Lab } from "./lab.ts";
-import { Operator, said } from "./operator.ts";
+import { Operator } from "./operator.ts";
+import { said } from "../support/ended.ts";
 
 describe("a cluster that was created with etcd 3.4", () => {
   let lab: Lab;

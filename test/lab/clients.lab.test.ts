@@ -6,7 +6,8 @@ import { startLabClients } from "../workload/lab-clients.ts";
 import { heal, partition } from "./faults.ts";
 import type { LabHost } from "./host.ts";
 import { createLab, type Lab } from "./lab.ts";
-import { Operator, said } from "./operator.ts";
+import { Operator } from "./operator.ts";
+import { said } from "../support/ended.ts";
 
 interface Status {
   readonly Endpoint: string;

@@ -11,7 +11,8 @@ import { must } from "./execute.ts";
 import type { LabHost } from "./host.ts";
 import { createLab, type Lab } from "./lab.ts";
 import { inside, namespaceOf } from "./network.ts";
-import { Operator, said } from "./operator.ts";
+import { Operator } from "./operator.ts";
+import { said } from "../support/ended.ts";
 
 let lab: Lab;
 let operator: Operator;

@@ -4,9 +4,9 @@ import { placeContract } from "../places/contract.ts";
 import { launchIn, succeeds, version } from "../places/on-host.ts";
 import type { Target } from "../places/run.ts";
 import { needClients } from "../recovery/real-clients.ts";
-import { createDockerLab, type DockerLab } from "./by-docker.ts";
+import { createDockerLab, type DockerLab } from "../harness/drivers/docker.ts";
 import { etcdImage } from "./images.ts";
-import { volumePath } from "./place.ts";
+import { volumePath } from "../harness/drivers/containers.ts";
 
 needClients();
 

@@ -5,7 +5,8 @@ import { eventually, placeContract } from "../places/contract.ts";
 import { addDependent, data, digestsOf, onHost, succeeds } from "../places/on-host.ts";
 import type { LabHost } from "./host.ts";
 import { createLab, tutorialHosts, type Lab } from "./lab.ts";
-import { Operator, said } from "./operator.ts";
+import { Operator } from "./operator.ts";
+import { said } from "../support/ended.ts";
 
 let lab: Lab;
 let host: LabHost;

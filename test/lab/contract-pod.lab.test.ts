@@ -6,8 +6,8 @@ import { afterAll } from "vitest";
 import { placeContract } from "../places/contract.ts";
 import { launchIn, succeeds } from "../places/on-host.ts";
 import { needClients } from "../recovery/real-clients.ts";
-import { createPodsLab, type PodsLab } from "./by-pods.ts";
-import { volumePath } from "./place.ts";
+import { createPodsLab, type PodsLab } from "../harness/drivers/pods.ts";
+import { volumePath } from "../harness/drivers/containers.ts";
 
 needClients();
 

@@ -3,7 +3,8 @@ import { statfsSync } from "node:fs";
 import { expect, onTestFinished, test } from "vitest";
 import { createLab } from "./lab.ts";
 import { mountLoopDisk } from "./loop-disk.ts";
-import { Operator, said } from "./operator.ts";
+import { Operator } from "./operator.ts";
+import { said } from "../support/ended.ts";
 
 const mebibyte = 2 ** 20;
 

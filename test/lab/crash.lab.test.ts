@@ -1,7 +1,8 @@
 import { describe, expect, test } from "vitest";
 import { createLab } from "./lab.ts";
 import { everyPoint, explores, oneOf } from "../support/matrix.ts";
-import { healthLine, Operator, said } from "./operator.ts";
+import { healthLine, Operator } from "./operator.ts";
+import { said } from "../support/ended.ts";
 
 /** Six steps on each of three hosts, and a boundary before and after each. */
 const boundaries = everyPoint(36);

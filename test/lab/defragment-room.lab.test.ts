@@ -1,7 +1,8 @@
 /** A defragmentation on a disk without room for a second copy, with an etcd that crashes then. */
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { createLab, tutorialHosts, type Lab } from "./lab.ts";
-import { Operator, said } from "./operator.ts";
+import { Operator } from "./operator.ts";
+import { said } from "../support/ended.ts";
 
 let lab: Lab;
 let operator: Operator;

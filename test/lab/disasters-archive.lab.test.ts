@@ -11,7 +11,7 @@ import type { Cluster } from "../harness/cluster.ts";
 import type { OwnUnits } from "../harness/drivers/own-units.ts";
 import { smallDisk } from "../support/small-disk.ts";
 import { until } from "./execute.ts";
-import { said } from "./operator.ts";
+import { said } from "../support/ended.ts";
 
 const diskBytes = 32 << 20;
 const disk = await smallDisk(diskBytes);

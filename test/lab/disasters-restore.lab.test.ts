@@ -2,7 +2,7 @@ import { expect } from "vitest";
 import { disastersOf } from "../disasters/disaster.ts";
 import { backUp, keptData, pids } from "../disasters/restoring.ts";
 import { mendDisk } from "./faults.ts";
-import { said } from "./operator.ts";
+import { said } from "../support/ended.ts";
 
 const disaster = disastersOf();
 

@@ -2,9 +2,9 @@
 import { afterAll, expect } from "vitest";
 import { needClients } from "../recovery/real-clients.ts";
 import { testOn } from "../harness/fixture.ts";
-import { said } from "../harness/place.ts";
-import { createDockerLab } from "./by-docker.ts";
-import type { Place } from "./place.ts";
+import { said } from "../support/ended.ts";
+import { createDockerLab } from "../harness/drivers/docker.ts";
+import type { Place } from "../harness/drivers/containers.ts";
 
 needClients();
 const site = await createDockerLab();

@@ -5,7 +5,8 @@ import type { Measurement } from "../../src/jobs/doctor/measure/measurement.ts";
 import { evidenceBy, labCluster, type LabCluster } from "./doctor-scene.ts";
 import { partition } from "./faults.ts";
 import { createLab } from "./lab.ts";
-import { Operator, said } from "./operator.ts";
+import { Operator } from "./operator.ts";
+import { said } from "../support/ended.ts";
 
 const memberOf = ({ members }: ClusterEvidence, index: number): MemberEvidence | undefined =>
   members.find(({ name }) => name === `etcd-host${index}`);

@@ -12,7 +12,8 @@ import { must } from "./execute.ts";
 import { partition } from "./faults.ts";
 import type { LabHost } from "./host.ts";
 import { createLab, tutorialHosts } from "./lab.ts";
-import { Operator, said } from "./operator.ts";
+import { Operator } from "./operator.ts";
+import { said } from "../support/ended.ts";
 import { inside, namespaceOf } from "./network.ts";
 
 async function installed({ version, atEnd }: Setting, size = 3) {

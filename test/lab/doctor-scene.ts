@@ -6,7 +6,8 @@ import { readBundle } from "../../src/jobs/doctor/bundle.ts";
 import { labShell } from "../doctor/trials/shell.ts";
 import type { Scene, Setting } from "../doctor/trials/trial.ts";
 import { createLab, type Lab, type LabOptions } from "./lab.ts";
-import { Operator, said } from "./operator.ts";
+import { Operator } from "./operator.ts";
+import { said } from "../support/ended.ts";
 
 export interface LabClusterOptions extends LabOptions {
   /** true by default. */

@@ -3,10 +3,10 @@ import { afterAll, expect } from "vitest";
 import { needClients } from "../recovery/real-clients.ts";
 import { testOn } from "../harness/fixture.ts";
 import { setAsideOf } from "../harness/judge.ts";
-import { said } from "../harness/place.ts";
-import { createDockerLab } from "./by-docker.ts";
+import { said } from "../support/ended.ts";
+import { createDockerLab } from "../harness/drivers/docker.ts";
 import { allHeld, expectNoTraces, tracesOn, verdictsIn } from "./drill-traces.ts";
-import { slowlyUntil } from "./place.ts";
+import { slowlyUntil } from "../harness/drivers/containers.ts";
 
 needClients();
 const site = await createDockerLab();

@@ -8,7 +8,7 @@ import { consentOf, expectNoTraces } from "./drill-traces.ts";
 import type { LabHost } from "./host.ts";
 import { createLab, tutorialHosts, type Lab } from "./lab.ts";
 import { Operator } from "./operator.ts";
-import { said } from "../harness/place.ts";
+import { said } from "../support/ended.ts";
 import { Units } from "../harness/drivers/units.ts";
 import { testOn } from "../harness/fixture.ts";
 import { dockerRun } from "./set-ups/in-containers.ts";

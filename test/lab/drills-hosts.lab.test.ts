@@ -9,7 +9,8 @@ import { leadBy, nothingToDo, voters } from "./change.ts";
 import { allHeld, eventsIn, expectNoTraces, tracesOn, verdictsIn } from "./drill-traces.ts";
 import { project } from "./folders.ts";
 import { createLab, type Lab } from "./lab.ts";
-import { Operator, said } from "./operator.ts";
+import { Operator } from "./operator.ts";
+import { said } from "../support/ended.ts";
 
 needPorcupine();
 let lab: Lab;

@@ -6,7 +6,8 @@ import { until } from "../support/until.ts";
 import { leadBy, nothingToDo, voters } from "./change.ts";
 import { eventsIn, expectNoTraces, tracesOn, verdictsIn } from "./drill-traces.ts";
 import { createLab, tutorialHosts, type Lab } from "./lab.ts";
-import { Operator, said } from "./operator.ts";
+import { Operator } from "./operator.ts";
+import { said } from "../support/ended.ts";
 
 const three = tutorialHosts.map(({ name }) => name);
 const spares = "heal: { mode: off, spares: { spare: 10.66.3.87 } }";

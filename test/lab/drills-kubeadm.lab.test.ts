@@ -7,7 +7,7 @@ import { testOn } from "../harness/fixture.ts";
 import { needClients } from "../recovery/real-clients.ts";
 import { expectNoTraces, verdictsIn } from "./drill-traces.ts";
 import { StaticPods } from "../harness/drivers/static-pods.ts";
-import { said } from "../harness/place.ts";
+import { said } from "../support/ended.ts";
 
 needClients();
 const test = testOn(() => StaticPods.adopted());

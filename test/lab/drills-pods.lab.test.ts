@@ -5,9 +5,9 @@
 import { afterAll, expect } from "vitest";
 import { needClients } from "../recovery/real-clients.ts";
 import { testOn } from "../harness/fixture.ts";
-import { said } from "../harness/place.ts";
-import { secured } from "./place.ts";
-import { createPodsLab, type PodPlace } from "./by-pods.ts";
+import { said } from "../support/ended.ts";
+import { secured } from "../harness/drivers/containers.ts";
+import { createPodsLab, type PodPlace } from "../harness/drivers/pods.ts";
 import { allHeld, eventsIn, expectNoTraces, verdictsIn } from "./drill-traces.ts";
 
 needClients();

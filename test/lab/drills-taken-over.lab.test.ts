@@ -4,7 +4,8 @@ import { until } from "../support/until.ts";
 import { leadBy, nothingToDo, voters } from "./change.ts";
 import { expectNoTraces, verdictsIn } from "./drill-traces.ts";
 import { createLab, tutorialHosts, type Lab } from "./lab.ts";
-import { Operator, said } from "./operator.ts";
+import { Operator } from "./operator.ts";
+import { said } from "../support/ended.ts";
 
 const three = tutorialHosts.map(({ name }) => name);
 let lab: Lab;

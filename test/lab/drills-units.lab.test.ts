@@ -2,7 +2,7 @@
 import { expect } from "vitest";
 import { Units } from "../harness/drivers/units.ts";
 import { testOn } from "../harness/fixture.ts";
-import { said } from "../harness/place.ts";
+import { said } from "../support/ended.ts";
 import { consentOf, expectNoTraces, verdictsIn } from "./drill-traces.ts";
 import { tutorial } from "./set-ups/on-hosts.ts";
 

@@ -12,7 +12,7 @@ import { builtExecutable } from "./executable.ts";
 import { execute, must } from "./execute.ts";
 import { project } from "./folders.ts";
 import { createLab, tutorialHosts } from "./lab.ts";
-import { said } from "./operator.ts";
+import { said } from "../support/ended.ts";
 
 const executable = await builtExecutable();
 const lab = await createLab({ hosts: tutorialHosts.slice(0, 1) });

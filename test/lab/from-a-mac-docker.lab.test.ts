@@ -2,7 +2,7 @@
 import { afterAll } from "vitest";
 import { needClients } from "../recovery/real-clients.ts";
 import { testOn } from "../harness/fixture.ts";
-import { createDockerLab } from "./by-docker.ts";
+import { createDockerLab } from "../harness/drivers/docker.ts";
 import { journey } from "../harness/repairs.ts";
 
 needClients();

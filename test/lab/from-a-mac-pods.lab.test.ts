@@ -5,7 +5,7 @@
 import { afterAll } from "vitest";
 import { needClients } from "../recovery/real-clients.ts";
 import { testOn } from "../harness/fixture.ts";
-import { createPodsLab } from "./by-pods.ts";
+import { createPodsLab } from "../harness/drivers/pods.ts";
 import { journey } from "../harness/repairs.ts";
 
 needClients();

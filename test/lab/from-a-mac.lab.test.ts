@@ -6,7 +6,8 @@ import { thisArch } from "../../src/adapters/release/arch.ts";
 import type { Ended } from "./execute.ts";
 import { createLab, type Lab } from "./lab.ts";
 import { quorateLikeOnMac } from "./like-a-mac.ts";
-import { healthLine, Operator, said } from "./operator.ts";
+import { healthLine, Operator } from "./operator.ts";
+import { said } from "../support/ended.ts";
 
 let lab: Lab;
 let operator: Operator;

@@ -10,7 +10,8 @@ import { join } from "node:path";
 import type { Ended } from "./execute.ts";
 import { project } from "./folders.ts";
 import { guideOutput } from "./guide-output.ts";
-import { said, type Operator } from "./operator.ts";
+import type { Operator } from "./operator.ts";
+import { said } from "../support/ended.ts";
 
 interface Section {
   readonly heading: string;

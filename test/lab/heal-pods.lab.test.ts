@@ -11,7 +11,7 @@ import { needClients } from "../recovery/real-clients.ts";
 import { etcdFolder } from "../support/etcd-binaries.ts";
 import { startClients } from "../workload/child.ts";
 import { verdictLine } from "../workload/verdict-line.ts";
-import { createPodsLab, type PodPlace, type PodsLab } from "./by-pods.ts";
+import { createPodsLab, type PodPlace, type PodsLab } from "../harness/drivers/pods.ts";
 import { project } from "./folders.ts";
 import { inside, namespaceOf } from "./network.ts";
 

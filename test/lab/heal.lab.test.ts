@@ -7,7 +7,8 @@ import { startLabClients } from "../workload/lab-clients.ts";
 import { verdictLine } from "../workload/verdict-line.ts";
 import { leadBy, nothingToDo, voters } from "./change.ts";
 import { createLab, tutorialHosts, type Lab } from "./lab.ts";
-import { Operator, said } from "./operator.ts";
+import { Operator } from "./operator.ts";
+import { said } from "../support/ended.ts";
 
 const three = tutorialHosts.map(({ name }) => name);
 const policy = "mode: on, grace: 10s, pause: 0s";

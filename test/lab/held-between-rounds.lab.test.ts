@@ -8,7 +8,8 @@ import { expect, onTestFinished, test } from "vitest";
 import { etcdFolder } from "../support/etcd-binaries.ts";
 import { buildByTutorial, tutorialCertificates } from "./by-hand.ts";
 import { createLab } from "./lab.ts";
-import { Operator, said } from "./operator.ts";
+import { Operator } from "./operator.ts";
+import { said } from "../support/ended.ts";
 
 const version = "3.5.30";
 const client =

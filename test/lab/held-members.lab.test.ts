@@ -9,7 +9,8 @@ import type { Ended } from "./execute.ts";
 import type { LabHost } from "./host.ts";
 import { createLab, type Lab } from "./lab.ts";
 import { shred } from "./on-the-host.ts";
-import { Operator, said } from "./operator.ts";
+import { Operator } from "./operator.ts";
+import { said } from "../support/ended.ts";
 
 const version = "3.5.30";
 const hold = "/etc/systemd/system.control/etcd.service.d/zz-quorate-hold.conf";

@@ -4,7 +4,8 @@ import { leadBy } from "./change.ts";
 import { execute, must } from "./execute.ts";
 import { createLab, type Lab } from "./lab.ts";
 import { mountLoopDisk } from "./loop-disk.ts";
-import { Operator, said } from "./operator.ts";
+import { Operator } from "./operator.ts";
+import { said } from "../support/ended.ts";
 
 const hung = "etcd-host2";
 

@@ -11,10 +11,10 @@ import { needClients } from "../recovery/real-clients.ts";
 import { etcdFolder } from "../support/etcd-binaries.ts";
 import { needProgram } from "../support/programs.ts";
 import { testOn } from "../harness/fixture.ts";
-import { said } from "../harness/place.ts";
+import { said } from "../support/ended.ts";
 import { project } from "./folders.ts";
-import { password, secured } from "./place.ts";
-import { createPodsLab } from "./by-pods.ts";
+import { password, secured } from "../harness/drivers/containers.ts";
+import { createPodsLab } from "../harness/drivers/pods.ts";
 import { journey } from "../harness/repairs.ts";
 
 needClients();

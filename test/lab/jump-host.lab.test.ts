@@ -8,7 +8,8 @@ import { OwnUnits } from "../harness/drivers/own-units.ts";
 import { recover } from "../disasters/recovering.ts";
 import { partition } from "./faults.ts";
 import { createLab, tutorialHosts, type Lab } from "./lab.ts";
-import { healthLine, Operator, said } from "./operator.ts";
+import { healthLine, Operator } from "./operator.ts";
+import { said } from "../support/ended.ts";
 
 describe("three hosts behind a jump host", () => {
   let lab: Lab;

@@ -3,7 +3,8 @@ import { readFile, rm, writeFile } from "node:fs/promises";
 import { expect, onTestFinished, test } from "vitest";
 import { buildByTutorial, tutorialCertificates } from "./by-hand.ts";
 import { createLab } from "./lab.ts";
-import { Operator, said } from "./operator.ts";
+import { Operator } from "./operator.ts";
+import { said } from "../support/ended.ts";
 
 async function labWith(options: Parameters<typeof Operator.of>[1]) {
   const lab = await createLab();

@@ -10,7 +10,7 @@ import { eventually, manifests, manifestsOf, nameOnlyItself, StaticPods } from "
 import { fillQuota } from "../harness/faults.ts";
 import { testOn } from "../harness/fixture.ts";
 import { harm } from "../harness/harms.ts";
-import { said } from "../harness/place.ts";
+import { said } from "../support/ended.ts";
 import { needClients } from "../recovery/real-clients.ts";
 import { kubectl } from "./by-kubeadm.ts";
 import { staticPods } from "./fault-places.ts";

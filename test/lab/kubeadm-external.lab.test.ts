@@ -13,7 +13,8 @@ import { eventually } from "../harness/drivers/static-pods.ts";
 import { initNode, prepareNode } from "./kubeadm-install.ts";
 import { openWatch, resume } from "./kubeadm-watch.ts";
 import { createLab, tutorialHosts, type Lab } from "./lab.ts";
-import { Operator, said } from "./operator.ts";
+import { Operator } from "./operator.ts";
+import { said } from "../support/ended.ts";
 
 let lab: Lab;
 let operator: Operator;

@@ -3,7 +3,7 @@ import { expect } from "vitest";
 import { untilLogged, type StaticPods } from "../harness/drivers/static-pods.ts";
 import type { ClusterTest } from "../harness/fixture.ts";
 import { harm } from "../harness/harms.ts";
-import { said } from "../harness/place.ts";
+import { said } from "../support/ended.ts";
 
 const timeout = 900_000;
 

@@ -12,7 +12,7 @@ import { etcdFolder } from "../support/etcd-binaries.ts";
 import { untilApiReady } from "./by-kubeadm.ts";
 import type { Cluster } from "../harness/cluster.ts";
 import { eventually, StaticPods, loseData, manifests, pidsOf } from "../harness/drivers/static-pods.ts";
-import { said } from "../harness/place.ts";
+import { said } from "../support/ended.ts";
 
 needClients();
 const test = testOn(() => StaticPods.adopted());

@@ -12,7 +12,8 @@ import { until, type Ended } from "./execute.ts";
 import type { LabHost } from "./host.ts";
 import { prepareNode } from "./kubeadm-install.ts";
 import { createLab, tutorialHosts, type Lab } from "./lab.ts";
-import { Operator, said } from "./operator.ts";
+import { Operator } from "./operator.ts";
+import { said } from "../support/ended.ts";
 
 const minutes = 60_000;
 

@@ -14,7 +14,8 @@ import type { CertificateRow } from "../../src/jobs/certs/certificate-rows.ts";
 import { createKubeadmLab } from "./by-kubeadm.ts";
 import type { LabHost } from "./host.ts";
 import type { Lab } from "./lab.ts";
-import { Operator, said } from "./operator.ts";
+import { Operator } from "./operator.ts";
+import { said } from "../support/ended.ts";
 
 const manifests = "/etc/kubernetes/manifests";
 

@@ -7,7 +7,7 @@ import { join } from "node:path";
 import { expect } from "vitest";
 import { eventually, loseData, manifests, pidsOf, StaticPods } from "../harness/drivers/static-pods.ts";
 import { testOn } from "../harness/fixture.ts";
-import { said } from "../harness/place.ts";
+import { said } from "../support/ended.ts";
 import { needClients } from "../recovery/real-clients.ts";
 import { isApiReady, untilApiReady } from "./by-kubeadm.ts";
 import type { LabHost } from "./host.ts";

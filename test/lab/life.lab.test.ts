@@ -1,6 +1,7 @@
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { createLab, type Lab } from "./lab.ts";
-import { healthLine, Operator, said } from "./operator.ts";
+import { healthLine, Operator } from "./operator.ts";
+import { said } from "../support/ended.ts";
 import { snapshot } from "./snapshot.ts";
 
 /** The tutorial's paths, RSA, and keys that are created on the hosts. */

@@ -2,7 +2,8 @@
 import { readFile, writeFile } from "node:fs/promises";
 import { expect, test } from "vitest";
 import { createLab } from "./lab.ts";
-import { Operator, said } from "./operator.ts";
+import { Operator } from "./operator.ts";
+import { said } from "../support/ended.ts";
 
 test("members whose data directory is a link can be started, changed and destroyed, and the link stays", async () => {
   const lab = await createLab();

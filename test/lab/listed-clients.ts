@@ -6,7 +6,8 @@ import { createInterface } from "node:readline";
 import { text } from "node:stream/consumers";
 import { expect } from "vitest";
 import type { Lab } from "./lab.ts";
-import { said, type Operator } from "./operator.ts";
+import type { Operator } from "./operator.ts";
+import { said } from "../support/ended.ts";
 
 export const hostsNamed = (...names: string[]) => names.map((name, at) => ({ name, address: `10.64.3.${11 + at}` }));
 

@@ -4,7 +4,8 @@ import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { openssl, opensslCa, opensslLeaf } from "../pki/openssl.ts";
 import { createLab } from "./lab.ts";
-import { Operator, said } from "./operator.ts";
+import { Operator } from "./operator.ts";
+import { said } from "../support/ended.ts";
 
 /** Only the first of the hosts records its input. */
 async function withLog() {

@@ -13,13 +13,13 @@ import type { Cluster } from "../harness/cluster.ts";
 import { needClients } from "../recovery/real-clients.ts";
 import { startClients } from "../workload/child.ts";
 import { testOn } from "../harness/fixture.ts";
-import { said } from "../harness/place.ts";
+import { said } from "../support/ended.ts";
 import { bitnamiImage, BitnamiPlace, loadImage } from "./bitnami-shape.ts";
-import { createPodsLab, type PodOptions } from "./by-pods.ts";
+import { createPodsLab, type PodOptions } from "../harness/drivers/pods.ts";
 import { project } from "./folders.ts";
 import { etcdImage } from "./images.ts";
 import { inside, namespaceOf } from "./network.ts";
-import { password, slowlyUntil } from "./place.ts";
+import { password, slowlyUntil } from "../harness/drivers/containers.ts";
 
 needClients();
 const version = "3.5.16";

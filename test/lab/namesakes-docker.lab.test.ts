@@ -1,6 +1,6 @@
 /** Two products have their Compose files in directories named `docker`, so both projects have that name. */
 import { afterAll, expect, it } from "vitest";
-import { createDockerLab } from "./by-docker.ts";
+import { createDockerLab } from "../harness/drivers/docker.ts";
 
 const site = await createDockerLab();
 afterAll(() => site.destroy());

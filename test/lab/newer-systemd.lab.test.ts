@@ -2,7 +2,8 @@
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { environmentFileOf } from "../../src/adapters/host/places/systemd/environment-file.ts";
 import { createLab, type Lab } from "./lab.ts";
-import { Operator, said } from "./operator.ts";
+import { Operator } from "./operator.ts";
+import { said } from "../support/ended.ts";
 
 const newer = "etcd-host1";
 const dropIns = "/etc/systemd/system/etcd.service.d";

@@ -5,10 +5,10 @@ import { afterAll, expect, test } from "vitest";
 import { stringify } from "yaml";
 import { needClients } from "../recovery/real-clients.ts";
 import { plainOutput } from "../support/plain-output.ts";
-import { said } from "../harness/place.ts";
-import { createDockerLab } from "./by-docker.ts";
+import { said } from "../support/ended.ts";
+import { createDockerLab } from "../harness/drivers/docker.ts";
 import { busyboxImage, etcdImage, imageLoader, type Image } from "./images.ts";
-import { quoted, slowlyUntil } from "./place.ts";
+import { quoted, slowlyUntil } from "../harness/drivers/containers.ts";
 import { etcdFolder } from "../support/etcd-binaries.ts";
 import { must } from "./execute.ts";
 

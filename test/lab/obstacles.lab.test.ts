@@ -1,7 +1,7 @@
 /** What would stop the join of a member in its owner's unit is found while that member is still listed. */
 import { expect } from "vitest";
 import { heal, partition } from "./faults.ts";
-import { said } from "../harness/place.ts";
+import { said } from "../support/ended.ts";
 import type { Cluster } from "../harness/cluster.ts";
 import { Units } from "../harness/drivers/units.ts";
 import { testOn } from "../harness/fixture.ts";

@@ -3,7 +3,7 @@ import { expect } from "vitest";
 import { until, type Ended } from "./execute.ts";
 import type { LabHost } from "./host.ts";
 import { installQuorate } from "./operator-machine.ts";
-import { said } from "./operator.ts";
+import { said } from "../support/ended.ts";
 
 export const programs = "/opt/quorate/3.5.30";
 

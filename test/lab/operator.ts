@@ -9,6 +9,7 @@ import type { Ended, ExecuteOptions } from "./execute.ts";
 import { labFolder, project } from "./folders.ts";
 import type { Lab } from "./lab.ts";
 import { crashingQuorate } from "../support/crashing.ts";
+import { said } from "../support/ended.ts";
 import { plainOutput } from "../support/plain-output.ts";
 import { acceptingWeakRoles } from "../support/weak-roles.ts";
 
@@ -153,6 +154,3 @@ export const healthLine = (address: string): RegExp =>
     `^https://${address.replaceAll(".", "\\.")}:2379 is healthy: successfully committed proposal: took = [\\d.]+(µs|ms|s)$`,
     "m",
   );
-
-/** Exit code and output of a command, for the message of a failed assertion. */
-export const said = (ended: Omit<Ended, "took">): string => `exit ${ended.code}\n${ended.stdout}\n${ended.stderr}`;

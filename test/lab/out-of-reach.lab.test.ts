@@ -6,7 +6,8 @@ import { explores } from "../support/matrix.ts";
 import { testAuthority } from "../support/test-certificates.ts";
 import { partition, heal } from "./faults.ts";
 import { createLab, type Lab } from "./lab.ts";
-import { Operator, said } from "./operator.ts";
+import { Operator } from "./operator.ts";
+import { said } from "../support/ended.ts";
 
 let lab: Lab;
 let operator: Operator;

@@ -2,9 +2,9 @@
 import { afterAll, describe, expect, test as testAlone } from "vitest";
 import { needClients } from "../recovery/real-clients.ts";
 import { testOn } from "../harness/fixture.ts";
-import { said } from "../harness/place.ts";
-import { password } from "./place.ts";
-import { createDockerLab } from "./by-docker.ts";
+import { said } from "../support/ended.ts";
+import { password } from "../harness/drivers/containers.ts";
+import { createDockerLab } from "../harness/drivers/docker.ts";
 import { journey } from "../harness/repairs.ts";
 
 needClients();

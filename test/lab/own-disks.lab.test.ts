@@ -3,7 +3,8 @@ import { afterAll, beforeAll, expect, test } from "vitest";
 import { harm } from "../harness/harms.ts";
 import { ourUnits } from "./fault-places.ts";
 import { createLab, type Lab } from "./lab.ts";
-import { Operator, said } from "./operator.ts";
+import { Operator } from "./operator.ts";
+import { said } from "../support/ended.ts";
 
 const more = "allow-even: true\npaths: { wal: /srv/wal }";
 

@@ -8,7 +8,8 @@ import { trust } from "./adopt-each.ts";
 import { tutorialCertificates } from "./by-hand.ts";
 import { until } from "./execute.ts";
 import { createLab, type Lab } from "./lab.ts";
-import { Operator, said } from "./operator.ts";
+import { Operator } from "./operator.ts";
+import { said } from "../support/ended.ts";
 
 const manifest = "/etc/kubernetes/manifests/etcd.yaml";
 const slice = `kubepods-pod${"1f".repeat(16)}.slice`;

@@ -5,7 +5,8 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { openssl } from "../pki/openssl.ts";
 import { createLab, tutorialHosts, type Lab } from "./lab.ts";
 import { expectExit } from "./listed-clients.ts";
-import { Operator, said } from "./operator.ts";
+import { Operator } from "./operator.ts";
+import { said } from "../support/ended.ts";
 
 describe("a runner with an export of its own", () => {
   const members = tutorialHosts.map(({ name }) => name);

@@ -5,7 +5,7 @@ import { pidFile } from "../harness/drivers/terminals.ts";
 import { Units } from "../harness/drivers/units.ts";
 import { testOn } from "../harness/fixture.ts";
 import { beforeFault, repair } from "../harness/repairs.ts";
-import { slowlyUntil } from "./place.ts";
+import { slowlyUntil } from "../harness/drivers/containers.ts";
 import { withoutBootstrapFlags } from "./set-ups/on-hosts.ts";
 
 // The files `repairs-*` have a damaged WAL and a lost quorum without bootstrap flags.

@@ -1,4 +1,4 @@
-# CoreDNS for the node of by-pods.ts. It has no cache, so a name follows its pod at once.
+# CoreDNS for the node of createPodsLab(). It has no cache, so a name follows its pod at once.
 apiVersion: v1
 kind: ServiceAccount
 metadata: { name: coredns, namespace: kube-system }

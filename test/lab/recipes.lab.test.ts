@@ -11,7 +11,8 @@ import { needProgram } from "../support/programs.ts";
 import { must, type Ended } from "./execute.ts";
 import { createLab, tutorialHosts, type Lab } from "./lab.ts";
 import { inside, namespaceOf } from "./network.ts";
-import { Operator, said } from "./operator.ts";
+import { Operator } from "./operator.ts";
+import { said } from "../support/ended.ts";
 
 needClients();
 needProgram("age-keygen");

@@ -3,7 +3,8 @@ import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { createLab, type Lab } from "./lab.ts";
 import { expectExit } from "./listed-clients.ts";
-import { healthLine, Operator, said } from "./operator.ts";
+import { healthLine, Operator } from "./operator.ts";
+import { said } from "../support/ended.ts";
 
 describe("an operator's records", () => {
   const secured = { more: "auth: { enabled: true }" };

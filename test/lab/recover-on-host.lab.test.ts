@@ -7,7 +7,8 @@ import { diagnosisIn } from "../recovery/output.ts";
 import { until } from "../support/until.ts";
 import type { LabHost } from "./host.ts";
 import { createLab, type Lab } from "./lab.ts";
-import { Operator, said } from "./operator.ts";
+import { Operator } from "./operator.ts";
+import { said } from "../support/ended.ts";
 
 /** They do not compress, and fill one segment of the WAL and a little of the next. */
 const values = 68;

@@ -10,7 +10,8 @@ import { gencert } from "../pki/real-cfssl.ts";
 import { buildByTutorial, type TutorialFiles } from "./by-hand.ts";
 import type { LabHost } from "./host.ts";
 import { createLab, tutorialHosts, type Lab } from "./lab.ts";
-import { Operator, said } from "./operator.ts";
+import { Operator } from "./operator.ts";
+import { said } from "../support/ended.ts";
 
 const ssl = "/etc/kubernetes/ssl";
 const leaf = "/etc/etcd/ssl/etcd.pem";

@@ -10,7 +10,8 @@ import { project } from "./folders.ts";
 import type { LabHost } from "./host.ts";
 import { imageRepository, kubernetesVersion } from "./kubeadm-install.ts";
 import { createLab, tutorialHosts, type Lab } from "./lab.ts";
-import { Operator, said } from "./operator.ts";
+import { Operator } from "./operator.ts";
+import { said } from "../support/ended.ts";
 
 const version = "3.5.30";
 const pki = "/etc/kubernetes/pki";

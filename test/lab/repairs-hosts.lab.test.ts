@@ -14,7 +14,7 @@ import { lastBootstrapOf } from "../repairs/settings.ts";
 import { scriptPath } from "../repairs/start-scripts.ts";
 import { writeBeforeBackup } from "../repairs/writes.ts";
 import { insist, memberList, untilServing } from "../harness/etcdctl.ts";
-import { said } from "../harness/place.ts";
+import { said } from "../support/ended.ts";
 
 const lab = labOfFile("units");
 const limitMs = 300_000;

@@ -6,7 +6,8 @@ import { parseDocument } from "yaml";
 import { buildByTutorial, tutorialCertificates } from "./by-hand.ts";
 import { heal, partition } from "./faults.ts";
 import { createLab, tutorialHosts, type Lab } from "./lab.ts";
-import { Operator, said } from "./operator.ts";
+import { Operator } from "./operator.ts";
+import { said } from "../support/ended.ts";
 
 let lab: Lab;
 let operator: Operator;

@@ -5,7 +5,7 @@ import { afterAll, expect, test } from "vitest";
 import { project } from "./folders.ts";
 import { createLab, tutorialHosts } from "./lab.ts";
 import { installQuorate } from "./operator-machine.ts";
-import { said } from "./operator.ts";
+import { said } from "../support/ended.ts";
 
 const lab = await createLab({ hosts: tutorialHosts.slice(0, 2) });
 afterAll(() => lab.destroy());

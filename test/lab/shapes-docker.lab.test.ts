@@ -3,10 +3,10 @@ import { afterAll, describe, expect } from "vitest";
 import { needClients } from "../recovery/real-clients.ts";
 import { testOn } from "../harness/fixture.ts";
 import { setAsideOf } from "../harness/judge.ts";
-import { said } from "../harness/place.ts";
-import { createDockerLab } from "./by-docker.ts";
+import { said } from "../support/ended.ts";
+import { createDockerLab } from "../harness/drivers/docker.ts";
 import { eventsIn } from "./drill-traces.ts";
-import type { Place } from "./place.ts";
+import type { Place } from "../harness/drivers/containers.ts";
 
 needClients();
 const site = await createDockerLab();

@@ -6,9 +6,9 @@ import { afterAll, describe, expect } from "vitest";
 import { needClients } from "../recovery/real-clients.ts";
 import { harm } from "../harness/harms.ts";
 import { testOn } from "../harness/fixture.ts";
-import { said } from "../harness/place.ts";
-import { createPodsLab, type PodOptions, type PodPlace } from "./by-pods.ts";
-import { slowlyUntil } from "./place.ts";
+import { said } from "../support/ended.ts";
+import { createPodsLab, type PodOptions, type PodPlace } from "../harness/drivers/pods.ts";
+import { slowlyUntil } from "../harness/drivers/containers.ts";
 import { imagePolicy, quotaOf } from "./pod-shapes.ts";
 
 needClients();

@@ -3,7 +3,7 @@ import { afterAll, beforeAll, expect, test } from "vitest";
 import type { Diagnosis } from "../../src/engine/diagnosis/diagnosis.ts";
 import type { StatusRow } from "../../src/render/status-rows.ts";
 import { evidenceBy, labCluster, type LabCluster } from "./doctor-scene.ts";
-import { said } from "./operator.ts";
+import { said } from "../support/ended.ts";
 
 const cleanUps: (() => unknown)[] = [];
 let cluster: LabCluster;

@@ -2,7 +2,8 @@
 import { appendFile } from "node:fs/promises";
 import { expect, onTestFinished, test } from "vitest";
 import { createLab } from "./lab.ts";
-import { Operator, said } from "./operator.ts";
+import { Operator } from "./operator.ts";
+import { said } from "../support/ended.ts";
 
 test("status and recover name the source address, and the advised step brings the cluster back", async () => {
   const lab = await createLab();

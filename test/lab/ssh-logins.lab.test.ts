@@ -11,7 +11,7 @@ import { faults } from "../harness/faults.ts";
 import { beforeFault } from "../harness/repairs.ts";
 import { must } from "./execute.ts";
 import { inside, namespaceOf } from "./network.ts";
-import { said } from "../harness/place.ts";
+import { said } from "../support/ended.ts";
 import { Units } from "../harness/drivers/units.ts";
 import { testOn } from "../harness/fixture.ts";
 import { kubespray } from "./set-ups/on-hosts.ts";

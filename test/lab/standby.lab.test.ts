@@ -9,7 +9,8 @@ import type { Notification } from "../../src/serve/monitor/memory.ts";
 import { eventually } from "../monitor/started.ts";
 import { until } from "../support/until.ts";
 import { createLab, type Lab } from "./lab.ts";
-import { Operator, said } from "./operator.ts";
+import { Operator } from "./operator.ts";
+import { said } from "../support/ended.ts";
 
 let lab: Lab;
 let [first, second] = [] as unknown as [Serve, Serve];

@@ -8,7 +8,7 @@ import { testsOf } from "../releases/writers.ts";
 import { until } from "./execute.ts";
 import { createLab } from "./lab.ts";
 import { hostsNamed, urlsOf } from "./listed-clients.ts";
-import { said } from "./operator.ts";
+import { said } from "../support/ended.ts";
 
 testsOf("delivered", {})(
   "delivered",

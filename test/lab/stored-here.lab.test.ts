@@ -4,7 +4,7 @@ import { putFiles } from "../releases/host-files.ts";
 import type { Opened } from "../releases/opened.ts";
 import { fix, keptFile, UnitHost } from "../releases/unit-host.ts";
 import { testsOf } from "../releases/writers.ts";
-import { said } from "./operator.ts";
+import { said } from "../support/ended.ts";
 
 interface Facts {
   /** The units that ran. */

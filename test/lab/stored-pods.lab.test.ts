@@ -9,8 +9,8 @@ import { runFor, today } from "../releases/run-for.ts";
 import { podsIn } from "../releases/volume-runtimes.ts";
 import { volumeTests } from "../releases/volume-tests.ts";
 import { testsOf } from "../releases/writers.ts";
-import { createPodsLab } from "./by-pods.ts";
-import { said } from "./operator.ts";
+import { createPodsLab } from "../harness/drivers/pods.ts";
+import { said } from "../support/ended.ts";
 
 needClients();
 const site = await createPodsLab();

@@ -4,7 +4,8 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { peersDialledBothWays } from "../../src/engine/observe/peer-streams.ts";
 import { onVersion } from "../support/matrix.ts";
 import { createLab, type Lab } from "./lab.ts";
-import { Operator, said } from "./operator.ts";
+import { Operator } from "./operator.ts";
+import { said } from "../support/ended.ts";
 
 const timer = /the log of etcd-host\d does not show all its connections; watching them for \d+ s/;
 

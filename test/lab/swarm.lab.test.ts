@@ -3,9 +3,9 @@ import { afterAll, describe, expect, test as testAlone } from "vitest";
 import { needClients } from "../recovery/real-clients.ts";
 import { testOn } from "../harness/fixture.ts";
 import { setAsideOf } from "../harness/judge.ts";
-import { said } from "../harness/place.ts";
-import { createDockerLab, swarmImage } from "./by-docker.ts";
-import { slowlyUntil } from "./place.ts";
+import { said } from "../support/ended.ts";
+import { createDockerLab, swarmImage } from "../harness/drivers/docker.ts";
+import { slowlyUntil } from "../harness/drivers/containers.ts";
 
 needClients();
 const site = await createDockerLab();

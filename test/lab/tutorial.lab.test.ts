@@ -11,7 +11,8 @@ import { archivesOf } from "./archives.ts";
 import { project } from "./folders.ts";
 import { Guide } from "./guide.ts";
 import { createLab, type Lab } from "./lab.ts";
-import { Operator, said } from "./operator.ts";
+import { Operator } from "./operator.ts";
+import { said } from "../support/ended.ts";
 import { acceptingWeakRoles } from "../support/weak-roles.ts";
 
 const environment = `#!/usr/bin/bash

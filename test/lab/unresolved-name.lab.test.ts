@@ -3,7 +3,8 @@ import { afterAll, beforeAll, expect, test } from "vitest";
 import { readFileSync, writeFileSync } from "node:fs";
 import { voters } from "./change.ts";
 import { createLab, tutorialHosts, type Lab } from "./lab.ts";
-import { Operator, said } from "./operator.ts";
+import { Operator } from "./operator.ts";
+import { said } from "../support/ended.ts";
 
 const three = tutorialHosts.map(({ name }) => name);
 const successor = { name: "new-host", address: "10.64.3.9" };

@@ -1,7 +1,8 @@
 /** @module-tag promise/hosts */
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { createLab, type Lab } from "./lab.ts";
-import { healthLine, Operator, said } from "./operator.ts";
+import { healthLine, Operator } from "./operator.ts";
+import { said } from "../support/ended.ts";
 import { snapshot } from "./snapshot.ts";
 
 describe("a cluster that is managed as root", () => {

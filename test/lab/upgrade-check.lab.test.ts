@@ -3,7 +3,7 @@ import { expect } from "vitest";
 import type { UpgradeCheck } from "../../src/index.ts";
 import { etcdFolder } from "../support/etcd-binaries.ts";
 import { untilServing } from "../harness/etcdctl.ts";
-import { said } from "../harness/place.ts";
+import { said } from "../support/ended.ts";
 import { Units } from "../harness/drivers/units.ts";
 import { testOn } from "../harness/fixture.ts";
 import { kubespray } from "./set-ups/on-hosts.ts";

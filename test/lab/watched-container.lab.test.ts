@@ -2,7 +2,7 @@
 import { afterAll, expect, test } from "vitest";
 import { needClients } from "../recovery/real-clients.ts";
 import { putFiles } from "./by-layout.ts";
-import { createDockerLab } from "./by-docker.ts";
+import { createDockerLab } from "../harness/drivers/docker.ts";
 import { until } from "./execute.ts";
 import { busyboxImage, etcdImage, imageLoader } from "./images.ts";
 

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { memberNamed } from "../../src/cluster-file/spec.ts";
 import { loadSpec, type Spec } from "../../src/index.ts";
-import { said } from "../cli/quorate.ts";
+import { said } from "../support/ended.ts";
 import { BrokenCluster, recover } from "../recovery/broken-cluster.ts";
 import { harm } from "../harness/harms.ts";
 

@@ -1,6 +1,6 @@
 /** etcd's alarm CORRUPT for a member with wrong data, from the damaged file to the rebuilt member. */
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { said } from "../cli/quorate.ts";
+import { said } from "../support/ended.ts";
 import { until } from "../support/until.ts";
 import { DatabaseCluster } from "./database-cluster.ts";
 import { oneOf } from "../support/matrix.ts";

@@ -1,7 +1,8 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { LocalOperator, said } from "../cli/quorate.ts";
+import { LocalOperator } from "../cli/quorate.ts";
+import { said } from "../support/ended.ts";
 import { until } from "../support/until.ts";
 
 /** After a compaction and a restart, members with equal data may report different compact revisions. */

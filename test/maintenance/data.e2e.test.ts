@@ -1,7 +1,7 @@
 import { existsSync, readdirSync } from "node:fs";
 import { dirname } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { said } from "../cli/quorate.ts";
+import { said } from "../support/ended.ts";
 import { harm } from "../harness/harms.ts";
 import { DatabaseCluster } from "./database-cluster.ts";
 import { onVersion } from "../support/matrix.ts";

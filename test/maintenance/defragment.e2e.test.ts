@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { said } from "../cli/quorate.ts";
+import { said } from "../support/ended.ts";
 import { DatabaseCluster } from "./database-cluster.ts";
 import { onVersion } from "../support/matrix.ts";
 

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { said } from "../cli/quorate.ts";
+import { said } from "../support/ended.ts";
 import { until } from "../support/until.ts";
 import { everyPoint, oneOf } from "../support/matrix.ts";
 import { fillQuota } from "../harness/faults.ts";

@@ -3,7 +3,7 @@
  * exactly that revision, and crashes at the next read of them (etcd-io/etcd#22376).
  */
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
-import { said } from "../cli/quorate.ts";
+import { said } from "../support/ended.ts";
 import { AlarmType, op } from "../etcd-client/client.ts";
 import { BrokenCluster } from "../recovery/broken-cluster.ts";
 

@@ -1,6 +1,6 @@
 /** What etcd's initial corruption check finds, and when it finds nothing. */
 import { afterEach, describe, expect, it } from "vitest";
-import { said } from "../cli/quorate.ts";
+import { said } from "../support/ended.ts";
 import { onVersion } from "../support/matrix.ts";
 import { DatabaseCluster } from "./database-cluster.ts";
 

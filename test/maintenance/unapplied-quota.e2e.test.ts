@@ -3,7 +3,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import { openWorld } from "../../src/world/open.ts";
-import { said } from "../cli/quorate.ts";
+import { said } from "../support/ended.ts";
 import { eventually, startMonitor } from "../monitor/started.ts";
 import { fillQuota } from "../harness/faults.ts";
 import { DatabaseCluster } from "./database-cluster.ts";

@@ -1,6 +1,7 @@
 /** Compactions for which no safe revision is known: the user cannot read it, or only rewrites have filled the quota. */
 import { expect, it, onTestFinished } from "vitest";
-import { LocalOperator, said, type Ended } from "../cli/quorate.ts";
+import { LocalOperator } from "../cli/quorate.ts";
+import { said, type Ended } from "../support/ended.ts";
 import { op, openClient } from "../etcd-client/client.ts";
 import { realEtcd, type RealEtcd, type RealEtcdOptions } from "../support/real-etcd.ts";
 import { until } from "../support/until.ts";

@@ -4,7 +4,7 @@ import { appendFileSync, readdirSync, readFileSync, rmSync, writeFileSync } from
 import { join } from "node:path";
 import { afterAll, beforeAll, beforeEach, expect, test } from "vitest";
 import type { ClusterState, Prepared, Update } from "../../src/serve/web/protocol.ts";
-import { said } from "../cli/quorate.ts";
+import { said } from "../support/ended.ts";
 import { quickPaces, Serving } from "../heal/serving.ts";
 import { DatabaseCluster } from "../maintenance/database-cluster.ts";
 import { freePorts } from "../support/free-ports.ts";

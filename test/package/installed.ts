@@ -3,7 +3,8 @@ import { mkdtempSync, realpathSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished } from "vitest";
-import { healthLines, LocalOperator, said } from "../cli/quorate.ts";
+import { healthLines, LocalOperator } from "../cli/quorate.ts";
+import { said } from "../support/ended.ts";
 
 /** @returns an empty directory, which is removed after the test */
 export function newPrefix(): string {

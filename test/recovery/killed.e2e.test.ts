@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { said } from "../cli/quorate.ts";
+import { said } from "../support/ended.ts";
 import { explores } from "../support/matrix.ts";
 import { harm } from "../harness/harms.ts";
 import { BrokenCluster, recover } from "./broken-cluster.ts";

@@ -1,7 +1,7 @@
 /** @module-tag promise/recover */
 import { execFileSync } from "node:child_process";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { said } from "../cli/quorate.ts";
+import { said } from "../support/ended.ts";
 import { onVersion } from "../support/matrix.ts";
 import { harm } from "../harness/harms.ts";
 import { BrokenCluster, recover } from "./broken-cluster.ts";

@@ -3,7 +3,7 @@ import { readdirSync, readFileSync, truncateSync, writeFileSync } from "node:fs"
 import { join } from "node:path";
 import { afterEach, expect, test } from "vitest";
 import type { Diagnosis } from "../../src/engine/diagnosis/diagnosis.ts";
-import { said } from "../cli/quorate.ts";
+import { said } from "../support/ended.ts";
 import { compare, op } from "../etcd-client/client.ts";
 import { onVersion } from "../support/matrix.ts";
 import { harm } from "../harness/harms.ts";

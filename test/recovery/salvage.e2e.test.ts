@@ -4,7 +4,7 @@ import { copyFileSync, readdirSync, readFileSync, rmSync, writeFileSync } from "
 import { join } from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
 import { metaChecksum } from "../../src/adapters/etcd/database/bolt-meta.ts";
-import { said } from "../cli/quorate.ts";
+import { said } from "../support/ended.ts";
 import { AlarmType, compare, op } from "../etcd-client/client.ts";
 import { testedVersions } from "../support/etcd-binaries.ts";
 import { onVersion } from "../support/matrix.ts";

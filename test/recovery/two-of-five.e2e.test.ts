@@ -2,7 +2,7 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
-import { said } from "../cli/quorate.ts";
+import { said } from "../support/ended.ts";
 import { freePorts } from "../support/free-ports.ts";
 import { harm } from "../harness/harms.ts";
 import { BrokenCluster } from "./broken-cluster.ts";

@@ -5,7 +5,7 @@ import { existsSync, mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { op } from "../../src/adapters/etcd/keys/txn.ts";
 import { open } from "../../src/index.ts";
-import { said } from "../cli/quorate.ts";
+import { said } from "../support/ended.ts";
 import { DatabaseCluster } from "../maintenance/database-cluster.ts";
 
 const cluster = new DatabaseCluster("3.6.16");

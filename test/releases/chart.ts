@@ -1,7 +1,7 @@
 /** The StatefulSet in the shape of Bitnami's chart whose migration is stored. */
 import type { SetManifest } from "../../src/platforms/bitnami/migration/manifests.ts";
 import { bitnamiImage, BitnamiPlace, loadImage } from "../lab/bitnami-shape.ts";
-import type { PodsLab } from "../lab/by-pods.ts";
+import type { PodsLab } from "../harness/drivers/pods.ts";
 import { etcdImage } from "../lab/images.ts";
 
 export const official = etcdImage("3.5.30");

@@ -8,7 +8,7 @@ import { join } from "node:path";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import type { History } from "../../src/jobs/drill/history.ts";
 import { judge } from "../../src/jobs/drill/oracle/judge.ts";
-import { said, type Ended } from "../cli/quorate.ts";
+import { said, type Ended } from "../support/ended.ts";
 import { BrokenCluster } from "../recovery/broken-cluster.ts";
 import { etcdFolder } from "../support/etcd-binaries.ts";
 import { freePorts } from "../support/free-ports.ts";

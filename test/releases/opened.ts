@@ -8,7 +8,7 @@ import { memberNamed } from "../../src/cluster-file/spec.ts";
 import { loadSpec, openWorld } from "../../src/index.ts";
 import { quorate } from "../cli/memory-terminal.ts";
 import { demandDescribed } from "../cli/output.ts";
-import { said, type Ended } from "../cli/quorate.ts";
+import { said, type Ended } from "../support/ended.ts";
 import { startServe } from "../web/served.ts";
 import { archiveOf, stagesOf, unpack, type Part } from "./archive.ts";
 import { checkout, type Release } from "./releases.ts";

@@ -2,7 +2,7 @@
 import { copyFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import type { Ended } from "../lab/execute.ts";
-import type { Place } from "../lab/place.ts";
+import type { Place } from "../harness/drivers/containers.ts";
 import { clients } from "../recovery/real-clients.ts";
 import { checkout } from "./releases.ts";
 import type { Workspace } from "./workspace.ts";

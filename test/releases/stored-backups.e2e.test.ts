@@ -2,7 +2,7 @@
 import { globSync } from "node:fs";
 import { expect } from "vitest";
 import { readLastTaken } from "../../src/data/backup/last-taken.ts";
-import { said } from "../cli/quorate.ts";
+import { said } from "../support/ended.ts";
 import { pki } from "../control-plane/node.ts";
 import { valuesIn } from "./json-keys.ts";
 import type { Opened } from "./opened.ts";

@@ -1,7 +1,7 @@
 /** The runtimes in which a release repairs a member on a volume, and what such a repair leaves in their own objects. */
-import { createDockerLab, type DockerPlace } from "../lab/by-docker.ts";
-import type { PodPlace, PodsLab } from "../lab/by-pods.ts";
-import { quoted, slowlyUntil, type Place } from "../lab/place.ts";
+import { createDockerLab, type DockerPlace } from "../harness/drivers/docker.ts";
+import type { PodPlace, PodsLab } from "../harness/drivers/pods.ts";
+import { quoted, slowlyUntil, type Place } from "../harness/drivers/containers.ts";
 
 export interface Runtime {
   /** Starts a cluster of one member. */

@@ -1,7 +1,7 @@
 /** Declares the tests of what a release's killed repair has left of a member in a container or a pod. */
 import { expect, onTestFinished } from "vitest";
-import { said } from "../lab/operator.ts";
-import type { Place } from "../lab/place.ts";
+import { said } from "../support/ended.ts";
+import type { Place } from "../harness/drivers/containers.ts";
 import { putFiles } from "./host-files.ts";
 import type { Opened } from "./opened.ts";
 import { runFor, today } from "./run-for.ts";

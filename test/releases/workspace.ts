@@ -6,7 +6,7 @@ import { request } from "node:https";
 import { basename, dirname, join } from "node:path";
 import { text } from "node:stream/consumers";
 import { setTimeout as pause } from "node:timers/promises";
-import type { Ended } from "../cli/quorate.ts";
+import type { Ended } from "../support/ended.ts";
 import { etcdFolder } from "../support/etcd-binaries.ts";
 import { plainOutput } from "../support/plain-output.ts";
 import { until } from "../support/until.ts";

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { promisify } from "node:util";
 import type { Verdict } from "../cases/kind.ts";
 import type { Transcript } from "../cases/transcript.ts";
-import { said } from "../cli/quorate.ts";
+import { said } from "../support/ended.ts";
 import type { RescueCase } from "./cases.ts";
 import { damages } from "../harness/damage.ts";
 import { liveThrough } from "./history.ts";

@@ -3,7 +3,7 @@ import { X509Certificate } from "node:crypto";
 import { appendFileSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { loadSpec } from "../../src/cluster-file/load.ts";
-import { said, type Ended } from "../cli/quorate.ts";
+import { said, type Ended } from "../support/ended.ts";
 import { HandedCluster, run } from "../export/handed-cluster.ts";
 import { openssl, opensslCa, opensslLeaf } from "../pki/openssl.ts";
 import { etcdFolder } from "../support/etcd-binaries.ts";

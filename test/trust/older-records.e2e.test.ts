@@ -2,7 +2,7 @@
 import { cpSync, renameSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { said } from "../cli/quorate.ts";
+import { said } from "../support/ended.ts";
 import { HandedCluster } from "../export/handed-cluster.ts";
 
 test("a local cluster whose pki is from before a rotation is refused, and serves again by the advice", async () => {

@@ -1,7 +1,7 @@
 /** `certs rotate-ca --replace-supplied` on a real member. etcdctl judges, with the files of an exported client. */
 import { cpSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import { expect, onTestFinished, test } from "vitest";
-import { said } from "../cli/quorate.ts";
+import { said } from "../support/ended.ts";
 import { HandedCluster } from "../export/handed-cluster.ts";
 import { opensslCa } from "../pki/openssl.ts";
 

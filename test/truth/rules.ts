@@ -1,5 +1,5 @@
 /** The rules, and the first two of them as functions of what quorate said and what the judge saw. Pure. */
-import type { Ended } from "../cli/quorate.ts";
+import type { Ended } from "../support/ended.ts";
 import type { TruthCase } from "./case.ts";
 import type { Look, Seen } from "./judge.ts";
 

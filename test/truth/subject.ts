@@ -2,7 +2,7 @@
 import { execFile, spawn, type ChildProcess } from "node:child_process";
 import { appendFileSync, existsSync } from "node:fs";
 import { join } from "node:path";
-import type { Ended } from "../cli/quorate.ts";
+import type { Ended } from "../support/ended.ts";
 import { etcdFolder } from "../support/etcd-binaries.ts";
 import { plainOutput } from "../support/plain-output.ts";
 import { nameOf, type Layout } from "./case.ts";

@@ -1,6 +1,6 @@
 /** One case, in a folder that has a prepared cluster: disturbs it, lets quorate speak and act, and judges that. */
 import { writeFileSync } from "node:fs";
-import type { Ended } from "../cli/quorate.ts";
+import type { Ended } from "../support/ended.ts";
 import { judgeBackups, judgeRepair } from "./acts.ts";
 import { judgeAdvice } from "./advice.ts";
 import { describeCase, nameOf, type TruthCase } from "./case.ts";

@@ -2,7 +2,7 @@
 import { readFileSync, rmSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { said, type Ended } from "../cli/quorate.ts";
+import { said, type Ended } from "../support/ended.ts";
 import { compare, op } from "../etcd-client/client.ts";
 import { BrokenCluster } from "../recovery/broken-cluster.ts";
 

@@ -8,7 +8,7 @@ import { compare, op } from "../../src/adapters/etcd/keys/txn.ts";
 import { editedValue } from "../../src/data/kubernetes/decode/edit-value.ts";
 import { open } from "../../src/index.ts";
 import { archivedCluster, type ArchivedCluster } from "../archive/archived-cluster.ts";
-import { said } from "../cli/quorate.ts";
+import { said } from "../support/ended.ts";
 import { stored } from "../kubernetes/captured.ts";
 import { manifest } from "../kubernetes/manifests.ts";
 import { etcdFolder } from "../support/etcd-binaries.ts";

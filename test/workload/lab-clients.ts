@@ -1,6 +1,7 @@
 /** Ordinary clients of a lab's cluster, inside the lab's network. */
 import type { ProcessOptions } from "./process.ts";
-import { said, type Operator } from "../lab/operator.ts";
+import type { Operator } from "../lab/operator.ts";
+import { said } from "../support/ended.ts";
 import { clientOptions, startClients, type Clients } from "./child.ts";
 
 /**

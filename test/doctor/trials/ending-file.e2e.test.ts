@@ -1,7 +1,7 @@
 /** With a cluster file, the advice names quorate's own verbs, and they are run as printed. */
 import { cpSync, readFileSync, rmSync } from "node:fs";
 import { expect } from "vitest";
-import { said } from "../../cli/quorate.ts";
+import { said } from "../../support/ended.ts";
 import { until } from "../../lab/execute.ts";
 import { changeValues, damageLog, losePages } from "./ending/damage.ts";
 import { fileCluster, type FileCluster } from "./ending/from-file.ts";

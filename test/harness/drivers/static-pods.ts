@@ -9,10 +9,11 @@ import { staticPods } from "../../lab/fault-places.ts";
 import type { LabHost } from "../../lab/host.ts";
 import { tutorialHosts, type Lab } from "../../lab/lab.ts";
 import { Operator } from "../../lab/operator.ts";
-import { slowlyUntil } from "../../lab/place.ts";
+import { slowlyUntil } from "./containers.ts";
 import { etcdFolder } from "../../support/etcd-binaries.ts";
 import { harm } from "../harms.ts";
-import { said, type Driver, type Terminal } from "../place.ts";
+import type { Driver, Terminal } from "../place.ts";
+import { said } from "../../support/ended.ts";
 import { onHost } from "./terminals.ts";
 
 export const manifests = "/etc/kubernetes/manifests";

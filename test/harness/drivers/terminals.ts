@@ -4,7 +4,7 @@ import { project } from "../../lab/folders.ts";
 import type { LabHost } from "../../lab/host.ts";
 import type { Lab } from "../../lab/lab.ts";
 import { installQuorate } from "../../lab/operator-machine.ts";
-import { quoted } from "../../lab/place.ts";
+import { quoted } from "./containers.ts";
 import { plainOutput } from "../../support/plain-output.ts";
 import type { Terminal } from "../place.ts";
 

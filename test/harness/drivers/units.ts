@@ -3,14 +3,15 @@ import { mkdir, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect } from "vitest";
 import { etcdFolder } from "../../support/etcd-binaries.ts";
+import type { Ended } from "../../support/ended.ts";
 import { untilServing } from "../etcdctl.ts";
-import type { Answer, Driver, Terminal, WithSettings, WithStop } from "../place.ts";
+import type { Driver, Terminal, WithSettings, WithStop } from "../place.ts";
 import { onHost, operatorPath, overSsh } from "./terminals.ts";
 import { memberCertificate, tutorialCertificates, type TutorialFiles } from "../../lab/by-hand.ts";
-import { must, type Ended, type ExecuteOptions } from "../../lab/execute.ts";
+import { must, type ExecuteOptions } from "../../lab/execute.ts";
 import type { LabHost } from "../../lab/host.ts";
 import { createLab, type Lab } from "../../lab/lab.ts";
-import { slowlyUntil } from "../../lab/place.ts";
+import { slowlyUntil } from "./containers.ts";
 import type { SetUp } from "../../lab/set-ups/set-up.ts";
 
 /** Units and drop-ins below /run take effect as those below /etc do. */
@@ -73,7 +74,7 @@ export class Units implements Driver, WithStop, WithSettings {
   }
 
   /** On the operator's machine, without a cluster file or a source of etcd. */
-  quorate(args: readonly string[], options?: ExecuteOptions): Promise<Answer> {
+  quorate(args: readonly string[], options?: ExecuteOptions): Promise<Ended> {
     return this.#terminal.quorate(args, options);
   }
 

@@ -1,7 +1,7 @@
 /** A member under quorate's unit on the host `a`, and a listed client on `n1` that has got its files. */
 import { createLab } from "../../lab/lab.ts";
 import { hostsNamed } from "../../lab/listed-clients.ts";
-import { said } from "../../lab/operator.ts";
+import { said } from "../../support/ended.ts";
 import { quickMain } from "../bundle-release.ts";
 import { takeFiles } from "../host-files.ts";
 import { version } from "../workspace.ts";

@@ -1,6 +1,6 @@
 /** What a killed `quorate migrate` leaves: its record in a Secret, and the changed StatefulSet. */
 import { once } from "node:events";
-import { createPodsLab } from "../../lab/by-pods.ts";
+import { createPodsLab } from "../../harness/drivers/pods.ts";
 import { quickMain } from "../bundle-release.ts";
 import { chartIn, forward, namesOf, type StoredMigration } from "../chart.ts";
 import { optionsFor } from "../run-for.ts";

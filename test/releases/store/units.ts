@@ -2,7 +2,7 @@
 import { join } from "node:path";
 import { must, type Ended } from "../../lab/execute.ts";
 import { programs } from "../../lab/on-the-host.ts";
-import { said } from "../../lab/operator.ts";
+import { said } from "../../support/ended.ts";
 import { takeFiles } from "../host-files.ts";
 import { fix, keptFile, UnitHost, unitPaths } from "../unit-host.ts";
 import type { Writer } from "./writer.ts";

@@ -4,9 +4,9 @@
  */
 import { rmSync } from "node:fs";
 import { join } from "node:path";
-import { createPodsLab } from "../../lab/by-pods.ts";
-import { said } from "../../lab/operator.ts";
-import type { Place } from "../../lab/place.ts";
+import { createPodsLab } from "../../harness/drivers/pods.ts";
+import { said } from "../../support/ended.ts";
+import type { Place } from "../../harness/drivers/containers.ts";
 import { takeFiles } from "../host-files.ts";
 import { runFor } from "../run-for.ts";
 import { docker, podsIn, type Runtime } from "../volume-runtimes.ts";

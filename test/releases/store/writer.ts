@@ -3,7 +3,7 @@ import { execFileSync } from "node:child_process";
 import { mkdirSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { said, type Ended } from "../../cli/quorate.ts";
+import { said, type Ended } from "../../support/ended.ts";
 import { startServe } from "../../web/served.ts";
 import { copyLean, type Stage } from "../archive.ts";
 import { quickMain } from "../bundle-release.ts";

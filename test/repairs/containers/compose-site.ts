@@ -3,7 +3,7 @@ import { cpSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { seenFromHere } from "../../lab/fault-places.ts";
 import type { LabHost } from "../../lab/host.ts";
-import { quoted } from "../../lab/place.ts";
+import { quoted } from "../../harness/drivers/containers.ts";
 import { membersOf, type RepairCase } from "../case.ts";
 import type { CertificatesFor } from "../certificates.ts";
 import { asConfigFile } from "../definitions.ts";

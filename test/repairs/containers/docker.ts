@@ -1,7 +1,7 @@
 /** One host with Docker runs case after case, each as the same Compose project. */
 import { mkdirSync } from "node:fs";
 import { join } from "node:path";
-import { createDockerLab } from "../../lab/by-docker.ts";
+import { createDockerLab } from "../../harness/drivers/docker.ts";
 import { must } from "../../lab/execute.ts";
 import { imageLoader } from "../../lab/images.ts";
 import { etcdFolder } from "../../support/etcd-binaries.ts";

@@ -2,10 +2,10 @@
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
-import { exitsIn, onNode, type ContainerStatus, type PodsLab } from "../../lab/by-pods.ts";
+import { exitsIn, onNode, type ContainerStatus, type PodsLab } from "../../harness/drivers/pods.ts";
 import { until } from "../../lab/execute.ts";
 import { seenFromHere } from "../../lab/fault-places.ts";
-import { quoted } from "../../lab/place.ts";
+import { quoted } from "../../harness/drivers/containers.ts";
 import { membersOf, type RepairCase } from "../case.ts";
 import type { CertificatesFor } from "../certificates.ts";
 import { certificateNamesOf, type Bootstrap, type Layout } from "../settings.ts";

@@ -1,5 +1,5 @@
 /** All jobs of a run share one Kubernetes node, on which each case has a namespace. */
-import { createPodsLab, type PodsLab } from "../../lab/by-pods.ts";
+import { createPodsLab, type PodsLab } from "../../harness/drivers/pods.ts";
 import { createCertificates } from "../certificates.ts";
 import type { CreateRepairLab } from "../site.ts";
 import { imageOf } from "./image.ts";

@@ -1,9 +1,9 @@
 /** The operator works on Docker's host, or on a machine with kubectl. An etcd on PATH stands in for a download. */
 import { mkdtempSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
-import type { PodsLab } from "../../lab/by-pods.ts";
+import type { PodsLab } from "../../harness/drivers/pods.ts";
 import type { LabHost } from "../../lab/host.ts";
-import { quoted } from "../../lab/place.ts";
+import { quoted } from "../../harness/drivers/containers.ts";
 import { clients } from "../../recovery/real-clients.ts";
 import { etcdFolder } from "../../support/etcd-binaries.ts";
 import { plainOutput } from "../../support/plain-output.ts";

@@ -2,7 +2,7 @@
 import { mkdtempSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Lab } from "../../lab/lab.ts";
-import { quoted } from "../../lab/place.ts";
+import { quoted } from "../../harness/drivers/containers.ts";
 import { etcdFolder } from "../../support/etcd-binaries.ts";
 import { plainOutput } from "../../support/plain-output.ts";
 import { hostedOf, membersOf, victimsOf, type Traits } from "../case.ts";

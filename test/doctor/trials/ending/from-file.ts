@@ -2,7 +2,8 @@
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect } from "vitest";
-import { LocalOperator, said } from "../../../cli/quorate.ts";
+import { LocalOperator } from "../../../cli/quorate.ts";
+import { said } from "../../../support/ended.ts";
 import { until } from "../../../lab/execute.ts";
 import { localShell } from "../shell.ts";
 import type { Scene, Setting } from "../trial.ts";

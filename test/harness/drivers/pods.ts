@@ -1,19 +1,19 @@
 /** One real Kubernetes node with a pod network, kube-proxy and CoreDNS, and etcd on it as StatefulSets. */
-import { etcdFolder } from "../support/etcd-binaries.ts";
+import { etcdFolder } from "../../support/etcd-binaries.ts";
 import { copyFile, readFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
-import { clients, needClients } from "../recovery/real-clients.ts";
-import { untilApiReady } from "./by-kubeadm.ts";
-import { must, type Ended, type ExecuteOptions } from "./execute.ts";
-import { project } from "./folders.ts";
-import type { LabHost } from "./host.ts";
-import { busyboxImage, coreDnsImage, etcdImage, imageLoader, type Image } from "./images.ts";
-import { createInstalledLab } from "./kept-disks.ts";
-import type { Lab } from "./lab.ts";
-import { inside, namespaceOf } from "./network.ts";
-import { Place, quoted, tlsPath, volumePath, type PlaceOptions } from "./place.ts";
-import { chartScripts, etcdWithShell, hookDirectory, waitingScript } from "./pod-shapes.ts";
-import { podsNode } from "./pods-node.ts";
+import { clients, needClients } from "../../recovery/real-clients.ts";
+import { untilApiReady } from "../../lab/by-kubeadm.ts";
+import { must, type Ended, type ExecuteOptions } from "../../lab/execute.ts";
+import { project } from "../../lab/folders.ts";
+import type { LabHost } from "../../lab/host.ts";
+import { busyboxImage, coreDnsImage, etcdImage, imageLoader, type Image } from "../../lab/images.ts";
+import { createInstalledLab } from "../../lab/kept-disks.ts";
+import type { Lab } from "../../lab/lab.ts";
+import { inside, namespaceOf } from "../../lab/network.ts";
+import { Place, quoted, tlsPath, volumePath, type PlaceOptions } from "./containers.ts";
+import { chartScripts, etcdWithShell, hookDirectory, waitingScript } from "../../lab/pod-shapes.ts";
+import { podsNode } from "../../lab/pods-node.ts";
 
 export interface PodOptions extends PlaceOptions {
   /** `podManagementPolicy: OrderedReady`, and not `Parallel`. A pod is then ready when its peer port is open. */

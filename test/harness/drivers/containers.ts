@@ -2,20 +2,20 @@
 import { mkdtempSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
-import { crashingQuorate } from "../support/crashing.ts";
-import { etcdFolder } from "../support/etcd-binaries.ts";
-import { plainOutput } from "../support/plain-output.ts";
-import { testAuthority } from "../support/test-certificates.ts";
-import { insist, keysOf, memberList, putKeys, untilServing, type Keys, type ListedMember } from "../harness/etcdctl.ts";
-import { faults, fillerKey } from "../harness/faults.ts";
-import { harm, harms } from "../harness/harms.ts";
-import type { Driver } from "../harness/place.ts";
-import { until, type Ended, type ExecuteOptions } from "./execute.ts";
-import { seenFromHere } from "./fault-places.ts";
-import { labFolder, project } from "./folders.ts";
-import { quorateLikeOnMac } from "./like-a-mac.ts";
-import type { LabHost } from "./host.ts";
-import type { Lab } from "./lab.ts";
+import { crashingQuorate } from "../../support/crashing.ts";
+import { etcdFolder } from "../../support/etcd-binaries.ts";
+import { plainOutput } from "../../support/plain-output.ts";
+import { testAuthority } from "../../support/test-certificates.ts";
+import { insist, keysOf, memberList, putKeys, untilServing, type Keys, type ListedMember } from "../etcdctl.ts";
+import { faults, fillerKey } from "../faults.ts";
+import { harm, harms } from "../harms.ts";
+import type { Driver } from "../place.ts";
+import { until, type Ended, type ExecuteOptions } from "../../lab/execute.ts";
+import { seenFromHere } from "../../lab/fault-places.ts";
+import { labFolder, project } from "../../lab/folders.ts";
+import { quorateLikeOnMac } from "../../lab/like-a-mac.ts";
+import type { LabHost } from "../../lab/host.ts";
+import type { Lab } from "../../lab/lab.ts";
 
 export interface PlaceOptions {
   /** The operator's machine imitates a Mac. */

@@ -2,15 +2,15 @@
 import { copyFile, cp, mkdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { stringify } from "yaml";
-import { clients, needClients } from "../recovery/real-clients.ts";
-import { etcdFolder } from "../support/etcd-binaries.ts";
-import { plainOutput } from "../support/plain-output.ts";
-import type { Ended, ExecuteOptions } from "./execute.ts";
-import type { LabHost } from "./host.ts";
-import { busyboxImage, etcdImage, imageLoader } from "./images.ts";
-import { createLab, tutorialHosts, type Lab } from "./lab.ts";
-import { installQuorate } from "./operator-machine.ts";
-import { Place, quoted, slowlyUntil, tlsPath, volumePath, type PlaceOptions } from "./place.ts";
+import { clients, needClients } from "../../recovery/real-clients.ts";
+import { etcdFolder } from "../../support/etcd-binaries.ts";
+import { plainOutput } from "../../support/plain-output.ts";
+import type { Ended, ExecuteOptions } from "../../lab/execute.ts";
+import type { LabHost } from "../../lab/host.ts";
+import { busyboxImage, etcdImage, imageLoader } from "../../lab/images.ts";
+import { createLab, tutorialHosts, type Lab } from "../../lab/lab.ts";
+import { installQuorate } from "../../lab/operator-machine.ts";
+import { Place, quoted, slowlyUntil, tlsPath, volumePath, type PlaceOptions } from "./containers.ts";
 
 export interface DockerOptions extends PlaceOptions {
   /** quorate runs on the operator's machine. */
