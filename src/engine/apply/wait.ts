@@ -97,7 +97,7 @@ export async function waitForEffect(
   const { world, watcher } = waiting;
   const { risk, process, initialDelayMs, changes, confirmLater } = kindOf(step);
   const disturbance = kindOf(step).disturbs?.(step);
-  const timeoutMs = kindOf(step).timeoutMs + stalledMsAfter(disturbance);
+  const timeoutMs = waiting.limitMs ?? kindOf(step).timeoutMs + stalledMsAfter(disturbance);
   const started = world.clock.elapsed();
   const initialDelay = initialDelayMs?.(step) ?? 0;
   if (initialDelay > 0) await world.clock.sleep(initialDelay);
@@ -122,7 +122,7 @@ export async function waitForEffect(
       const message = `${step.member} accepts no new connection since its restart: ${rejection}`;
       throw new QuorateError("E_NO_EFFECT", message, { where: step.member });
     }
-    if (now - started > (waiting.limitMs ?? timeoutMs)) throw await noEffect(step, watcher, now - started);
+    if (now - started > timeoutMs) throw await noEffect(step, watcher, timeoutMs);
     const network = open.filter((source) => source !== "host");
     if ((process === "starts" || process === "restarts") && network.length > 0 && now - wokenAt >= entryPauseMs) {
       wokenAt = now;
@@ -211,7 +211,7 @@ async function logAfter(step: Step, watcher: Watcher): Promise<string> {
   return host?.reach === "reachable" ? host.service.logTail.slice(-20).join("\n") : "";
 }
 
-async function noEffect(step: Step, watcher: Watcher, waited: number): Promise<QuorateError> {
+async function noEffect(step: Step, watcher: Watcher, timeoutMs: number): Promise<QuorateError> {
   if (isClientStep(step)) return clientFailure(step, watcher);
   const host = watcher.host(step.member);
   if (host?.reach === "unreachable")
@@ -220,6 +220,6 @@ async function noEffect(step: Step, watcher: Watcher, waited: number): Promise<Q
   if (explained !== undefined) return explained;
   const facts = watcher.facts();
   const unmet = unmetInWords(facts.members[step.member], effectOf(step, facts).members[step.member]);
-  const message = `"${kindOf(step).title(step)}" did not take full effect within ${Math.round(waited / 1000)} s: ${unmet}`;
+  const message = `"${kindOf(step).title(step)}" did not take full effect within ${Math.round(timeoutMs / 1000)} s: ${unmet}`;
   return new QuorateError("E_NO_EFFECT", message, { where: step.member, found: await logAfter(step, watcher) });
 }
