@@ -47,7 +47,7 @@ const slowFilesPerJob = 45;
  * since its members and its polling go on.
  */
 const usual = 2 / 3;
-/** A control plane, the checks and the quick unit tests leave room on two cores for one other job. */
+/** A control plane, or the quick unit tests with their two workers, leave room on two cores for one other job. */
 const heavy = 2 * usual;
 
 /**
@@ -59,7 +59,7 @@ export function jobsOf(files: readonly string[], scripts: readonly string[], dur
   const ofTiers = (...tiers: Tier[]): string[] => files.filter((file) => tiers.includes(tierOf(file)));
   const checks = scripts.map((script): Job => {
     const name = checkName(script);
-    return { kind: "check", name, script, weight: heavy, expectedSeconds: durationOf(name).wallSeconds };
+    return { kind: "check", name, script, weight: usual, expectedSeconds: durationOf(name).wallSeconds };
   });
   const real = ofTiers("smoke", "e2e", "lab")
     .map((file) => realJob(file, durationOf(file)))
