@@ -50,10 +50,7 @@ const usual = 2 / 3;
 /** A control plane, or the quick unit tests with their two workers, leave room on two cores for one other job. */
 const heavy = 2 * usual;
 
-/**
- * @returns the jobs in the order of a run. A heavy job leaves a core idle while it waits for lighter ones to end, so the
- * heavy ones come first, and the shortest last.
- */
+/** @returns the jobs in the order of a run. The shortest real files come last, so that no core idles at the end. */
 export function jobsOf(files: readonly string[], scripts: readonly string[], durations: Durations): Job[] {
   const durationOf = (name: string): Duration => durations[name] ?? unmeasured;
   const ofTiers = (...tiers: Tier[]): string[] => files.filter((file) => tiers.includes(tierOf(file)));
