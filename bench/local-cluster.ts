@@ -3,14 +3,14 @@ import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "no
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { loadSpec } from "../src/index.ts";
-import { execute, must, until, type Ended } from "../test/lab/execute.ts";
+import { type Timed, execute, must, until } from "../test/lab/execute.ts";
 import { project } from "../test/lab/folders.ts";
 import { etcdFolder } from "../test/support/etcd-binaries.ts";
-import { isProcess, startOf } from "../test/lab/process.ts";
 import { freePorts } from "../test/support/free-ports.ts";
 import type { Identity } from "./anchors/raw-read.ts";
 import { main } from "./measured-build.ts";
 import { peakMegabytes, reportingMemory } from "./peak-memory.ts";
+import { isProcess, startOf } from "../test/support/processes.ts";
 
 export const version = "3.5.30";
 /** Cache for binaries, which is filled before the measurements. */
@@ -57,18 +57,18 @@ export class LocalCluster {
   }
 
   /** Runs `quorate ARGS`. @throws Error when it fails */
-  quorate(...args: readonly string[]): Promise<Ended> {
+  quorate(...args: readonly string[]): Promise<Timed> {
     return this.#run([], args);
   }
 
   /** The same, and adds the peak memory of the process, in MB, to `peaks`. */
-  async measured(peaks: number[], ...args: readonly string[]): Promise<Ended> {
+  async measured(peaks: number[], ...args: readonly string[]): Promise<Timed> {
     const ended = await this.#run(reportingMemory, args);
     peaks.push(peakMegabytes(ended.stderr));
     return ended;
   }
 
-  async #run(ofNode: readonly string[], args: readonly string[]): Promise<Ended> {
+  async #run(ofNode: readonly string[], args: readonly string[]): Promise<Timed> {
     const argv = [process.execPath, ...ofNode, main, ...args];
     const ended = await execute(argv, { cwd: this.folder, env: { QUORATE_CACHE: cache } });
     if (ended.code !== 0)
@@ -80,7 +80,7 @@ export class LocalCluster {
    * Runs etcdctl with the environment from `quorate export etcdctl`.
    * @returns its result, and its duration without the export
    */
-  async etcdctl(...args: readonly string[]): Promise<Ended> {
+  async etcdctl(...args: readonly string[]): Promise<Timed> {
     const env = await this.#exported();
     const ended = await execute([join(etcdFolder(version), "etcdctl"), ...args], { cwd: this.folder, env });
     if (ended.code !== 0)

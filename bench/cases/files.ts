@@ -1,7 +1,7 @@
 /** `du` and `keys get` on a snapshot file, against `etcdutl snapshot status`, which checks no SHA-256. */
 import { statSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { execute, type Ended } from "../../test/lab/execute.ts";
+import { execute, type Timed } from "../../test/lab/execute.ts";
 import { etcdFolder } from "../../test/support/etcd-binaries.ts";
 import type { Case } from "../cases.ts";
 import { kubernetesKey } from "../kubernetes-keys.ts";
@@ -17,7 +17,7 @@ interface Reader {
   readonly isRight: (output: string, file: SnapshotFile) => boolean;
 }
 
-async function succeed(argv: readonly string[], { path }: SnapshotFile): Promise<Ended> {
+async function succeed(argv: readonly string[], { path }: SnapshotFile): Promise<Timed> {
   const ended = await execute(argv, { cwd: dirname(path), timeout: 600_000 });
   if (ended.code !== 0) throw new Error(`${argv.join(" ")} ended with ${ended.code}\n${ended.stderr}`);
   return ended;

@@ -3,7 +3,7 @@ import { appendFile, copyFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { installClients } from "../../scripts/test-clients.mjs";
 import { createKubeadmLab, isApiReady } from "../../test/lab/by-kubeadm.ts";
-import type { Ended } from "../../test/lab/execute.ts";
+import type { Timed } from "../../test/lab/execute.ts";
 import { project } from "../../test/lab/folders.ts";
 import type { Lab } from "../../test/lab/lab.ts";
 import { Operator } from "../../test/lab/operator.ts";
@@ -13,13 +13,13 @@ import { repeat, takeTurns, type Figure } from "../measure.ts";
 
 const timeout = 900_000;
 
-function succeeded(ended: Ended): Ended {
+function succeeded(ended: Timed): Timed {
   if (ended.code !== 0) throw new Error(said(ended));
   return ended;
 }
 
 /** Each side decides for itself when it is done, and kubectl checks that. */
-async function untilAllReady(lab: Lab, running: Promise<Ended>): Promise<number> {
+async function untilAllReady(lab: Lab, running: Promise<Timed>): Promise<number> {
   const { took } = succeeded(await running);
   if ((await Promise.all(lab.hosts.map(isApiReady))).includes(false)) throw new Error("an API server is not ready");
   return took;
@@ -41,7 +41,7 @@ async function saveSnapshot(lab: Lab, { etcd, folder }: Operator): Promise<strin
   return file;
 }
 
-const adopt = (lab: Lab, operator: Operator): Promise<Ended> =>
+const adopt = (lab: Lab, operator: Operator): Promise<Timed> =>
   operator.quorate(["adopt", ...lab.hosts.map(({ address }) => `root@${address}`), "--yes"], runOptions(operator));
 
 const runOptions = ({ etcd }: Operator): { timeout: number; env: Record<string, string> } => ({
@@ -52,7 +52,7 @@ const runOptions = ({ etcd }: Operator): { timeout: number; env: Record<string, 
 async function measureRestore(lab: Lab, runs: number): Promise<Figure[]> {
   const operator = await Operator.of(lab);
   await rm(operator.file);
-  const quorate = (...args: string[]): Promise<Ended> => operator.quorate([...args, "--yes"], runOptions(operator));
+  const quorate = (...args: string[]): Promise<Timed> => operator.quorate([...args, "--yes"], runOptions(operator));
   for (const { root } of lab.hosts) await copyFile(join(operator.etcd, "etcdutl"), join(root, "usr/local/bin/etcdutl"));
   const snapshot = await saveSnapshot(lab, operator);
   succeeded(await adopt(lab, operator));

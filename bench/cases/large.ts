@@ -3,7 +3,7 @@ import { randomBytes } from "node:crypto";
 import { rmSync } from "node:fs";
 import { join } from "node:path";
 import { openClient } from "../../test/etcd-client/client.ts";
-import { execute, type Ended } from "../../test/lab/execute.ts";
+import { execute, type Timed } from "../../test/lab/execute.ts";
 import { etcdFolder } from "../../test/support/etcd-binaries.ts";
 import { realEtcd } from "../../test/support/real-etcd.ts";
 import { asSoonAsAllowed } from "../as-soon-as-allowed.ts";
@@ -48,13 +48,13 @@ async function fill(url: string): Promise<void> {
   await Promise.all(Array.from({ length: 4 }, write)).finally(() => client.close());
 }
 
-async function succeed(folder: string, argv: readonly string[]): Promise<Ended> {
+async function succeed(folder: string, argv: readonly string[]): Promise<Timed> {
   const ended = await execute(argv, { cwd: folder, env: { XDG_STATE_HOME: folder }, timeout: 1_800_000 });
   if (ended.code !== 0) throw new Error(`${argv.join(" ")} ended with ${ended.code}\n${ended.stderr}`);
   return ended;
 }
 
-const quorate = (folder: string, ...words: readonly string[]): Promise<Ended> =>
+const quorate = (folder: string, ...words: readonly string[]): Promise<Timed> =>
   succeed(folder, [process.execPath, ...reportingMemory, main, ...words]);
 
 const memoryOf = (name: string, command: string, peaks: readonly number[]): Figure => ({

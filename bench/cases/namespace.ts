@@ -1,7 +1,7 @@
 /** `keys ls` of one of Kubernetes' namespaces in a snapshot file, against `du` of that file. */
 import { statSync } from "node:fs";
 import { dirname } from "node:path";
-import { execute, type Ended } from "../../test/lab/execute.ts";
+import { execute, type Timed } from "../../test/lab/execute.ts";
 import type { Case } from "../cases.ts";
 import { main } from "../measured-build.ts";
 import { takeTurns, type Figure } from "../measure.ts";
@@ -11,7 +11,7 @@ import { snapshotFiles } from "../snapshot-files.ts";
 /** As `kubernetesKey` has them. */
 const namespaces = 200;
 
-async function read(path: string, words: readonly string[], expected: RegExp): Promise<Ended> {
+async function read(path: string, words: readonly string[], expected: RegExp): Promise<Timed> {
   const argv = [process.execPath, ...reportingMemory, main, ...words, "--snapshot", path];
   const ended = await execute(argv, { cwd: dirname(path), timeout: 600_000 });
   if (ended.code !== 0 || !expected.test(ended.stdout))

@@ -2,7 +2,7 @@
 import { isDeepStrictEqual } from "node:util";
 import { installClients } from "../../scripts/test-clients.mjs";
 import { createPodsLab, type PodPlace } from "../../test/harness/drivers/pods.ts";
-import type { Ended } from "../../test/lab/execute.ts";
+import type { Timed } from "../../test/lab/execute.ts";
 import { said } from "../../test/support/ended.ts";
 import { volumePath } from "../../test/harness/drivers/containers.ts";
 import type { Case } from "../cases.ts";
@@ -10,7 +10,7 @@ import { takeTurns, type Figure } from "../measure.ts";
 
 const broken = "etcd-1";
 
-function tookOf(ended: Ended, code: number): number {
+function tookOf(ended: Timed, code: number): number {
   if (ended.code !== code) throw new Error(said(ended));
   return ended.took;
 }

@@ -5,7 +5,7 @@ import { installClients } from "../../scripts/test-clients.mjs";
 import { bitnamiImage, BitnamiPlace, loadImage } from "../../test/lab/bitnami-shape.ts";
 import { buildByTutorial, tutorialCertificates } from "../../test/lab/by-hand.ts";
 import { createPodsLab } from "../../test/harness/drivers/pods.ts";
-import type { Ended } from "../../test/lab/execute.ts";
+import type { Timed } from "../../test/lab/execute.ts";
 import { etcdImage } from "../../test/lab/images.ts";
 import { Operator } from "../../test/lab/operator.ts";
 import { said } from "../../test/support/ended.ts";
@@ -14,7 +14,7 @@ import { version } from "../local-cluster.ts";
 import { repeat, type Figure } from "../measure.ts";
 import { operatorOf, up, withLab } from "./hosts.ts";
 
-function tookOf(ended: Ended): number {
+function tookOf(ended: Timed): number {
   if (ended.code !== 0) throw new Error(said(ended));
   return ended.took;
 }

@@ -10,8 +10,8 @@ import { readSpecFile } from "../../src/cluster-file/load.ts";
 import type { KeyValue, Kv } from "../../src/adapters/etcd/keys/api.ts";
 import { runArchive } from "../../src/jobs/archive/archive.ts";
 import { openWorld } from "../../src/world/open.ts";
-import { DatabaseCluster } from "../maintenance/database-cluster.ts";
 import { until } from "../support/until.ts";
+import { LocalCluster } from "../harness/local/cluster.ts";
 
 const comparable = (kv: KeyValue) => ({
   ...kv,
@@ -31,7 +31,7 @@ export async function archivedCluster(
   backup = "to: [vault], verify: false",
   settings: Record<string, string> = {},
 ) {
-  const operator = new DatabaseCluster(version);
+  const operator = new LocalCluster(version);
   await operator.start(settings);
   const [file, identity] = [join(operator.folder, "cluster.yaml"), await generateX25519Identity()];
   writeFileSync(join(operator.folder, "identity"), identity, { mode: 0o600 });

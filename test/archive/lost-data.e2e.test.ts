@@ -1,28 +1,20 @@
 /** What a restore that names nothing gives back, and who may read it then. etcdctl judges. */
 import { execFile } from "node:child_process";
-import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { said, type Ended } from "../support/ended.ts";
-import { DatabaseCluster } from "../maintenance/database-cluster.ts";
 import { etcdFolder } from "../support/etcd-binaries.ts";
 import { onVersion } from "../support/matrix.ts";
+import { LocalCluster } from "../harness/local/cluster.ts";
 
 const members = ["etcd-0", "etcd-1", "etcd-2"];
 const password = "canary-51c2-app";
 
-class LosingCluster extends DatabaseCluster {
-  #plain = "";
-
+class LosingCluster extends LocalCluster {
   async begin(): Promise<void> {
-    await this.init(this.version);
-    this.#plain = readFileSync(join(this.folder, "cluster.yaml"), "utf8").replace(/^auth:.*\n(?: .*\n)*/m, "");
-    this.write("");
+    await this.prepare({ auth: undefined, backup: { to: ["vault"] } });
     await this.must("up", "--yes");
-  }
-
-  write(auth: string): void {
-    writeFileSync(join(this.folder, "cluster.yaml"), `${this.#plain}\nbackup: { to: [vault] }\n${auth}\n`);
   }
 
   loseAll(): Promise<void> {
@@ -82,7 +74,7 @@ describe.each(onVersion("3.5.30"))("a cluster file with users, on etcd %s", (ver
     await cluster.etcdctl("put", "/secret", "1");
     await cluster.must("backup");
     Object.assign(cluster.env, { APP_PASSWORD: password });
-    cluster.write(authOf("app"));
+    cluster.writeFile(authOf("app"));
     await cluster.must("up", "--yes");
     await cluster.archive("/app/a", "/app/b");
   }, 120_000);
@@ -109,7 +101,7 @@ describe.each(onVersion("3.5.30"))("a cluster file with users, on etcd %s", (ver
 
   test("doctor --fix replays up to a damaged segment, adds later users, and ends with 3", async () => {
     await cluster.must("backup");
-    cluster.write(authOf("app", "later"));
+    cluster.writeFile(authOf("app", "later"));
     await cluster.must("up", "--yes");
     await cluster.archive("/app/c", "/app/d", "/app/e");
     const archive = join(cluster.folder, "vault", "archive");

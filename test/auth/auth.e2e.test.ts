@@ -3,8 +3,10 @@ import { readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { healthLines } from "../cli/quorate.ts";
-import { SecuredCluster } from "./secured-cluster.ts";
 import { onVersion } from "../support/matrix.ts";
+import { LocalCluster } from "../harness/local/cluster.ts";
+import { canLogIn, etcdctlAs } from "./as-user.ts";
+import { etcdField } from "../harness/local/file.ts";
 
 const first = "canary-7a41-first";
 const second = "canary-7a41-second";
@@ -21,12 +23,13 @@ const auth = `auth:
 
 /** Each test continues with the state that the previous one left. */
 describe.each(onVersion("3.5.30"))("users and roles of etcd %s", (version) => {
-  const cluster = new SecuredCluster();
+  const cluster = new LocalCluster(version, { hasAuth: false });
+  const otherSettings = etcdField(version, { "snapshot-count": "20000" });
   const issued = (name: string): string => join(cluster.folder, `of-${name}`);
 
   beforeAll(async () => {
-    await cluster.start(version);
-    cluster.write(auth);
+    await cluster.prepare();
+    cluster.writeFile(auth);
     writeFileSync(join(cluster.folder, "batch-password"), `${filed}\n`, { mode: 0o600 });
   });
   afterAll(() => cluster.leave());
@@ -53,30 +56,30 @@ describe.each(onVersion("3.5.30"))("users and roles of etcd %s", (version) => {
       { user: "app", password: first },
       { user: "batch", password: filed },
     ]) {
-      expect((await cluster.etcdctl(as, "put", "/app/x", "1")).stdout).toBe("OK\n");
-      expect((await cluster.etcdctl(as, "get", "/shared/config")).code).toBe(0);
+      expect((await etcdctlAs(cluster, as, "put", "/app/x", "1")).stdout).toBe("OK\n");
+      expect((await etcdctlAs(cluster, as, "get", "/shared/config")).code).toBe(0);
       for (const refused of [
         ["put", "/shared/config", "1"],
         ["put", "/other", "1"],
         ["get", "/app0"],
         ["member", "add", "x", "--peer-urls=https://127.0.0.1:1"],
       ]) {
-        const ended = await cluster.etcdctl(as, ...refused);
+        const ended = await etcdctlAs(cluster, as, ...refused);
         expect(ended.stderr, refused.join(" ")).toContain("permission denied");
       }
     }
-    expect((await cluster.etcdctl({ user: "app", password: second }, "get", "/app/x")).code).not.toBe(0);
+    expect((await etcdctlAs(cluster, { user: "app", password: second }, "get", "/app/x")).code).not.toBe(0);
   });
 
   test("a client with a certificate is the user that the certificate names", async () => {
     for (const name of ["metrics", "app", "stranger"])
       await cluster.must("certs", "issue", name, "--out", issued(name));
     const as = (user: string): { user: string; certificate: string } => ({ user, certificate: issued(user) });
-    expect((await cluster.etcdctl(as("metrics"), "member", "list")).code).toBe(0);
-    expect((await cluster.etcdctl(as("metrics"), "get", "/app/x")).stderr).toContain("permission denied");
-    expect((await cluster.etcdctl(as("app"), "get", "/app/x", "--print-value-only")).stdout).toBe("1\n");
-    expect((await cluster.etcdctl(as("stranger"), "get", "/app/x")).code).not.toBe(0);
-    expect((await cluster.etcdctl({ user: "root" }, "put", "/other", "1")).stdout).toBe("OK\n");
+    expect((await etcdctlAs(cluster, as("metrics"), "member", "list")).code).toBe(0);
+    expect((await etcdctlAs(cluster, as("metrics"), "get", "/app/x")).stderr).toContain("permission denied");
+    expect((await etcdctlAs(cluster, as("app"), "get", "/app/x", "--print-value-only")).stdout).toBe("1\n");
+    expect((await etcdctlAs(cluster, as("stranger"), "get", "/app/x")).code).not.toBe(0);
+    expect((await etcdctlAs(cluster, { user: "root" }, "put", "/other", "1")).stdout).toBe("OK\n");
   });
 
   test("the other commands of quorate still work", async () => {
@@ -84,12 +87,10 @@ describe.each(onVersion("3.5.30"))("users and roles of etcd %s", (version) => {
     const status = await cluster.json<{ leader: string }>("status");
     expect(status.leader).toMatch(/^etcd-/);
     await cluster.must("defrag", "--yes", "--force");
-    await cluster.etcdctl({ user: "root" }, "put", "/app/x", "2");
+    await etcdctlAs(cluster, { user: "root" }, "put", "/app/x", "2");
     await cluster.must("compact", "--yes");
     await cluster.must("hash-check");
-    cluster.write(auth, (text) =>
-      text.replace(/^etcd:.*\n/m, (line) => `${line}  settings: { snapshot-count: 20000 }\n`),
-    );
+    cluster.writeFile(auth, otherSettings);
     expect((await cluster.must("up", "--yes")).stdout).toMatch(/hand|lead/);
     expect((await cluster.must("plan")).stdout).toContain("Nothing to do");
   });
@@ -99,23 +100,23 @@ describe.each(onVersion("3.5.30"))("users and roles of etcd %s", (version) => {
     const plan = await cluster.quorate("plan");
     expect(plan.code).toBe(2);
     expect(plan.stdout).toContain("set how the user app logs in: a password");
-    const client = await cluster.client();
-    let isApplying = true;
-    const instants: { readonly old: boolean; readonly either: boolean }[] = [];
-    const watching = (async () => {
-      while (isApplying) {
-        const old = await cluster.canLogIn(client, "app", first);
-        instants.push({ old, either: old || (await cluster.canLogIn(client, "app", second)) });
-      }
-    })();
-    await cluster.must("up", "--yes");
-    isApplying = false;
-    await watching;
-    expect(instants.filter(({ either }) => !either)).toEqual([]);
-    expect([instants.at(0)?.old, instants.at(-1)?.old]).toEqual([true, false]);
-    expect(await cluster.canLogIn(client, "app", second)).toBe(true);
-    expect(await cluster.canLogIn(client, "app", first)).toBe(false);
-    await client.close();
+    await cluster.withClient(async (client) => {
+      let isApplying = true;
+      const instants: { readonly old: boolean; readonly either: boolean }[] = [];
+      const watching = (async () => {
+        while (isApplying) {
+          const old = await canLogIn(client, "app", first);
+          instants.push({ old, either: old || (await canLogIn(client, "app", second)) });
+        }
+      })();
+      await cluster.must("up", "--yes");
+      isApplying = false;
+      await watching;
+      expect(instants.filter(({ either }) => !either)).toEqual([]);
+      expect([instants.at(0)?.old, instants.at(-1)?.old]).toEqual([true, false]);
+      expect(await canLogIn(client, "app", second)).toBe(true);
+      expect(await canLogIn(client, "app", first)).toBe(false);
+    });
     expect((await cluster.must("plan")).stdout).toContain("Nothing to do");
   });
 
@@ -126,39 +127,35 @@ describe.each(onVersion("3.5.30"))("users and roles of etcd %s", (version) => {
       ["user", "add", "intruder:canary-7a41-theirs"],
       ["user", "grant-role", "intruder", "root"],
     ])
-      expect((await cluster.etcdctl({ user: "root" }, ...args)).code, args.join(" ")).toBe(0);
+      expect((await etcdctlAs(cluster, { user: "root" }, ...args)).code, args.join(" ")).toBe(0);
     const plan = await cluster.quorate("plan");
     expect(plan.stdout + plan.stderr).toContain("the user intruder, the role theirs");
-    cluster.write(auth.replace("auth:", "auth:\n  exclusive: true"), (text) =>
-      text.replace(/^etcd:.*\n/m, (line) => `${line}  settings: { snapshot-count: 20000 }\n`),
-    );
+    cluster.writeFile(auth.replace("auth:", "auth:\n  exclusive: true"), otherSettings);
     const { stdout: done } = await cluster.must("up", "--yes");
     expect(done).toContain("lost for good: the password and the roles of intruder");
     for (const title of ["remove the user intruder", "remove the role theirs", "set the permissions of the role app"])
       expect(done).toContain(title);
-    const users = await cluster.etcdctl({ user: "root" }, "user", "list");
+    const users = await etcdctlAs(cluster, { user: "root" }, "user", "list");
     expect(users.stdout.trim().split("\n").sort()).toEqual(["app", "batch", "metrics", "root"]);
-    expect((await cluster.etcdctl({ user: "app", password: second }, "put", "/more", "1")).code).not.toBe(0);
+    expect((await etcdctlAs(cluster, { user: "app", password: second }, "put", "/more", "1")).code).not.toBe(0);
   });
 
   test("an unknown user has access only while authentication is disabled", async () => {
-    const settings = (text: string): string =>
-      text.replace(/^etcd:.*\n/m, (line) => `${line}  settings: { snapshot-count: 20000 }\n`);
-    cluster.write(auth.replace("auth:", "auth:\n  enabled: false"), settings);
+    cluster.writeFile(auth.replace("auth:", "auth:\n  enabled: false"), otherSettings);
     await cluster.must("up", "--yes");
     const unexpected = { user: "stranger", certificate: issued("stranger") };
-    expect((await cluster.etcdctl(unexpected, "get", "/app/x")).code).toBe(0);
+    expect((await etcdctlAs(cluster, unexpected, "get", "/app/x")).code).toBe(0);
     expect((await cluster.must("plan")).stdout).toContain("Nothing to do");
-    cluster.write(auth, settings);
+    cluster.writeFile(auth, otherSettings);
     await cluster.must("up", "--yes");
-    expect((await cluster.etcdctl(unexpected, "get", "/app/x")).code).not.toBe(0);
+    expect((await etcdctlAs(cluster, unexpected, "get", "/app/x")).code).not.toBe(0);
     expect((await cluster.must("plan")).stdout).toContain("Nothing to do");
   });
 
   test("no password is in the output, in a plan or in a file", async () => {
     await cluster.quorate("plan", "--json");
     await cluster.quorate("log", "--json");
-    expect(cluster.outputs.join("\n")).not.toContain("canary-7a41");
+    expect(cluster.transcript.join("\n")).not.toContain("canary-7a41");
     const files = readdirSync(cluster.folder, { recursive: true, encoding: "utf8" })
       // Skip etcd's data: before 3.5, its write-ahead log contains passwords in plain text.
       .filter((path) => !/\/data\//.test(path) && !/\/etcd-v/.test(path) && !path.endsWith("batch-password"))
@@ -166,6 +163,6 @@ describe.each(onVersion("3.5.30"))("users and roles of etcd %s", (version) => {
     expect(files.length).toBeGreaterThan(20);
     for (const path of files)
       expect(readFileSync(join(cluster.folder, path), "latin1"), path).not.toContain("canary-7a41");
-    expect(statSync(join(cluster.state, "users.json")).mode & 0o777).toBe(0o600);
+    expect(statSync(cluster.record("users.json")).mode & 0o777).toBe(0o600);
   });
 });

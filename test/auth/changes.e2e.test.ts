@@ -69,7 +69,7 @@ describe.each(oneOf<(typeof upgrades)[number]>(upgrades[0], upgrades))(
       expect(await canLogIn("first"), "users and roles still exist").toBe(true);
     }
     const canLogIn = (password: string): Promise<boolean> =>
-      site.withClient(site.urls()[0] ?? "", ({ auth: of }) =>
+      site.withClient(({ auth: of }) =>
         of.authenticate("batch", password).then(
           () => true,
           () => false,

@@ -8,12 +8,12 @@ import { join } from "node:path";
 import { promisify } from "node:util";
 import { afterAll, beforeAll, expect, test, vi } from "vitest";
 import { parse } from "yaml";
-import { BrokenCluster } from "../recovery/broken-cluster.ts";
 import { harm } from "../harness/harms.ts";
+import { LocalCluster } from "../harness/local/cluster.ts";
 
 vi.setConfig({ testTimeout: 240_000, hookTimeout: 120_000 });
 
-const cluster = new BrokenCluster("3.5.30");
+const cluster = new LocalCluster("3.5.30");
 const exported = join(cluster.folder, "patroni");
 const snapshot = join(cluster.folder, "early.db");
 

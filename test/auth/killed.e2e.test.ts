@@ -1,7 +1,8 @@
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { said } from "../support/ended.ts";
-import { SecuredCluster } from "./secured-cluster.ts";
 import { everyPoint, oneOf, onVersion } from "../support/matrix.ts";
+import { LocalCluster } from "../harness/local/cluster.ts";
+import { etcdctlAs } from "./as-user.ts";
 
 const auth = `auth:
   exclusive: true
@@ -16,28 +17,28 @@ const nothing = "auth: { enabled: false, exclusive: true }\n";
 const boundaries = 6;
 
 describe.each(onVersion("3.4.23"))("quorate killed while it creates users on etcd %s", (version) => {
-  const cluster = new SecuredCluster();
+  const cluster = new LocalCluster(version, { hasAuth: false });
   beforeAll(async () => {
-    await cluster.start(version);
+    await cluster.prepare();
     Object.assign(cluster.env, { APP_PASSWORD: "a password" });
-    cluster.write(nothing);
+    cluster.writeFile(nothing);
     await cluster.must("up", "--yes");
   });
   afterAll(() => cluster.leave());
 
   test("at a step boundary, completes the change in the next run", { timeout: 600_000 }, async () => {
     for (const boundary of oneOf(4, everyPoint(boundaries))) {
-      cluster.write(nothing);
+      cluster.writeFile(nothing);
       await cluster.must("up", "--yes");
-      cluster.write(auth);
+      cluster.writeFile(auth);
       const killed = await cluster.killedAt(boundary, "up", "--yes");
       expect(killed.code, `boundary ${boundary}: ${said(killed)}`).toBe(255);
       await cluster.must("up", "--yes");
       expect((await cluster.must("plan")).stdout, `boundary ${boundary}`).toContain("Nothing to do");
-      expect((await cluster.etcdctl({ user: "app", password: "a password" }, "put", "/app/x", "1")).stdout).toBe(
+      expect((await etcdctlAs(cluster, { user: "app", password: "a password" }, "put", "/app/x", "1")).stdout).toBe(
         "OK\n",
       );
-      expect((await cluster.etcdctl({ user: "app", password: "a password" }, "put", "/x", "1")).code).not.toBe(0);
+      expect((await etcdctlAs(cluster, { user: "app", password: "a password" }, "put", "/x", "1")).code).not.toBe(0);
     }
   });
 });

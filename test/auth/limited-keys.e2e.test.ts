@@ -12,7 +12,7 @@ import { etcdFolder } from "../support/etcd-binaries.ts";
 const cluster = new HandedCluster();
 const refusing = "auth: { enabled: true, accept-weak-roles: false }";
 
-beforeAll(() => cluster.start(refusing, "3.5.30"));
+beforeAll(() => cluster.create(refusing));
 afterAll(() => cluster.leave());
 
 async function users(): Promise<string[]> {
@@ -62,12 +62,13 @@ test("with the field they are made but not called limited, and without it they a
 test("`advise` names a member whose server certificate has the name of a user with rights", async () => {
   const advised = async (): Promise<string> => (await cluster.quorate("advise", "--json")).stdout;
   expect(await advised()).not.toContain("gateway-as-member");
-  await cluster.up("auth: { accept-weak-roles: false, users: { etcd-0: { roles: [root], certificate: true } } }");
+  cluster.writeFile("auth: { accept-weak-roles: false, users: { etcd-0: { roles: [root], certificate: true } } }");
+  await cluster.must("up", "--yes");
   expect(await advised()).toContain("gateway-as-member");
 });
 
 test("a new limited user in the file holds up no revocation and no change of the CA", async () => {
-  cluster.write("auth: { accept-weak-roles: false, users: { late: { certificate: true } } }");
+  cluster.writeFile("auth: { accept-weak-roles: false, users: { late: { certificate: true } } }");
   expect((await cluster.quorate("up", "--yes")).code).toBe(1);
   const revoked = await cluster.quorate("certs", "revoke", "plain", "--yes", "--accept-downtime");
   expect([revoked.code, said(revoked)]).toEqual([3, expect.stringContaining("E_WEAK_ROLES")]);

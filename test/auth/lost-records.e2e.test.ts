@@ -3,17 +3,16 @@ import { cpSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { said } from "../support/ended.ts";
-import { DatabaseCluster } from "../maintenance/database-cluster.ts";
+import { LocalCluster } from "../harness/local/cluster.ts";
 
 // 3.5.30 gives its status only to the role root, and 3.6.16 to any certificate.
 test.each(["3.5.30", "3.6.16"])(
   "`state rebuild` and `rotate-ca` make quorate root of etcd %s again, and keep a generated password",
   async (version) => {
-    const cluster = new DatabaseCluster(version);
+    const cluster = new LocalCluster(version);
     onTestFinished(() => cluster.leave());
     const at = (...path: string[]): string => join(cluster.folder, ...path);
-    await cluster.init(version);
-    await cluster.must("up", "--yes");
+    await cluster.start();
     await cluster.etcdctl("put", "kept", "yes");
     await cluster.must("export", "patroni", "--scope", "orders");
     cpSync(at(".quorate/trial/passwords/patroni-orders"), at("password"));

@@ -2,15 +2,15 @@
 import { cpSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { BrokenCluster } from "../recovery/broken-cluster.ts";
 import { harm } from "../harness/harms.ts";
+import { LocalCluster } from "../harness/local/cluster.ts";
 
 const limit = 240_000;
 const denied = /permission denied|user name is empty|authentication failed/;
 const enabled = "auth:\n  enabled: true\n  users:\n    app: { roles: [root], password: generated }\n";
 
 interface Scene {
-  readonly cluster: BrokenCluster;
+  readonly cluster: LocalCluster;
   /** Applies the cluster file with this section. */
   apply(auth: string): Promise<unknown>;
   write(auth: string): void;
@@ -22,9 +22,9 @@ interface Scene {
 }
 
 async function scene(): Promise<Scene> {
-  const cluster = new BrokenCluster("3.5.30");
+  const cluster = new LocalCluster("3.5.30", { hasAuth: false });
   onTestFinished(() => cluster.leave());
-  await cluster.initWithoutAuth();
+  await cluster.prepare();
   const file = join(cluster.folder, "cluster.yaml");
   const plain = readFileSync(file, "utf8");
   const write = (auth: string): void => writeFileSync(file, `${plain}${auth}`);

@@ -2,13 +2,13 @@
 import { cpSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { BrokenCluster } from "../recovery/broken-cluster.ts";
 import { harm } from "../harness/harms.ts";
+import { LocalCluster } from "../harness/local/cluster.ts";
 
 test("a survivor that has missed a removal and a new password lets neither old login back in", async () => {
-  const cluster = new BrokenCluster("3.5.30");
+  const cluster = new LocalCluster("3.5.30", { hasAuth: false });
   onTestFinished(() => cluster.leave());
-  await cluster.initWithoutAuth();
+  await cluster.prepare();
   const file = join(cluster.folder, "cluster.yaml");
   const plain = readFileSync(file, "utf8");
   function write(...users: readonly string[]): void {

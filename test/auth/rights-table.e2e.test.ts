@@ -38,7 +38,7 @@ describe.each(versions.slice(-1))("etcd %s", { tags: ["promise/rights"], timeout
 });
 
 function testTables(version: (typeof versions)[number]): void {
-  const cluster = new HandedCluster();
+  const cluster = new HandedCluster(version);
   const records = (...path: string[]): string => cluster.at(".quorate", "trial", ...path);
   const pair = (directory: string, name: string): string[] => [
     `--cert=${join(directory, `${name}.pem`)}`,
@@ -87,7 +87,7 @@ function testTables(version: (typeof versions)[number]): void {
   }
 
   beforeAll(async () => {
-    await cluster.start("", version);
+    await cluster.start();
     expect((await etcdctl(root(), "put", secret, "hidden")).code).toBe(0);
     for (const client of ["kubeadm", "kube-apiserver", "flannel", "prometheus"]) await cluster.must("export", client);
     await cluster.must("export", "patroni", "--scope", "orders");

@@ -5,12 +5,12 @@ import { appendFileSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 import { said } from "../support/ended.ts";
-import { DatabaseCluster } from "../maintenance/database-cluster.ts";
 import { etcdFolder } from "../support/etcd-binaries.ts";
+import { LocalCluster } from "../harness/local/cluster.ts";
 
 const version = "3.5.30";
 const members = ["etcd-0", "etcd-1", "etcd-2"];
-const cluster = new DatabaseCluster(version);
+const cluster = new LocalCluster(version);
 const etcdctl = join(etcdFolder(version), "etcdctl");
 const at = (...path: string[]): string => join(cluster.folder, ...path);
 const fileText = (): string => readFileSync(at("cluster.yaml"), "utf8");
@@ -43,8 +43,7 @@ const loseAll = (): Promise<void> =>
   });
 
 beforeAll(async () => {
-  await cluster.init(version);
-  await cluster.must("up", "--yes");
+  await cluster.start();
   await cluster.etcdctl("put", "/app/a", "hidden");
   endpoint = (await cluster.json<{ members: { url: string }[] }>("health")).members[0]!.url;
   expect((await issue("stays", "--grant", "read /app/*")).code).toBe(0);

@@ -5,11 +5,12 @@ import { expect, onTestFinished, test } from "vitest";
 import { parse, stringify } from "yaml";
 import { run } from "../export/handed-cluster.ts";
 import { gencert } from "../pki/real-cfssl.ts";
-import { BrokenCluster, recover } from "../recovery/broken-cluster.ts";
+import { recover } from "../recovery/local-recovery.ts";
 import { launchApiServer, needClients } from "../recovery/real-clients.ts";
 import { etcdFolder } from "../support/etcd-binaries.ts";
 import { freePorts } from "../support/free-ports.ts";
 import { until } from "../support/until.ts";
+import { LocalCluster } from "../harness/local/cluster.ts";
 
 needClients();
 const version = "3.5.30";
@@ -21,7 +22,7 @@ const names = {
 };
 
 test("the API server keeps its access through a restore, a recovery and a new member, and a kubelet has none", async () => {
-  const cluster = new BrokenCluster(version);
+  const cluster = new LocalCluster(version, { hasAuth: false });
   onTestFinished(() => cluster.leave());
   const at = (name: string): string => join(cluster.folder, name);
   const read = (name: string) => parse(readFileSync(at(name), "utf8"));
@@ -44,7 +45,7 @@ test("the API server keeps its access through a restore, a recovery and a new me
     "ca-key.pem",
     ...members,
   );
-  await cluster.initWithoutAuth(version);
+  await cluster.prepare();
   const { tls, auth } = read("hosts.yaml");
   const file = { ...read("cluster.yaml"), tls };
   writeFileSync(at("cluster.yaml"), stringify(file));

@@ -4,11 +4,11 @@ import { compareWithManifest } from "../../src/data/backup/proof.ts";
 import { fetchSnapshot } from "../../src/data/backup/fetch.ts";
 import { takeBackup } from "../../src/jobs/backup/take-backup.ts";
 import { onVersion } from "../support/matrix.ts";
-import { BackupSite } from "./site.ts";
+import { startBackupSite } from "./site.ts";
 
 test.each(onVersion("3.7.3"))("etcd %s: only an expired lease may change a proof's keys", async (version) => {
-  const site = await BackupSite.start(version);
-  onTestFinished(() => site.remove());
+  const site = await startBackupSite(version);
+  onTestFinished(() => site.leave());
   await site.inWorld(async (spec, world, member) => {
     const { kv, lease } = await member.keys();
     await kv.put("lasting", "1");

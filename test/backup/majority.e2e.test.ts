@@ -3,16 +3,17 @@ import { afterAll, beforeAll, expect, test } from "vitest";
 import type { BackupState } from "../../src/index.ts";
 import { said } from "../support/ended.ts";
 import { AlarmType } from "../etcd-client/client.ts";
-import { DatabaseCluster } from "../maintenance/database-cluster.ts";
 import { until } from "../support/until.ts";
+import { LocalCluster } from "../harness/local/cluster.ts";
+import { replaceValue } from "../harness/local/data.ts";
 
-const cluster = new DatabaseCluster("3.5.30");
+const cluster = new LocalCluster("3.5.30");
 
 beforeAll(async () => {
   await cluster.start({ "experimental-initial-corrupt-check": "false" });
   await cluster.etcdctl("put", "balance", "right-value");
   await cluster.must("stop", "--yes");
-  expect(cluster.damage("etcd-0", "right-value", "wrong-value")).toBeGreaterThan(0);
+  expect(replaceValue(cluster, "etcd-0", "right-value", "wrong-value")).toBeGreaterThan(0);
   await cluster.quorate("up", "--yes");
   // The first follower is the first choice.
   if ((await cluster.nameOf("leader")) === "etcd-0") await cluster.makeLeader("etcd-2");

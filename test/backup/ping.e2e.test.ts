@@ -6,10 +6,10 @@ import { openWorld } from "../../src/world/open.ts";
 import { said } from "../support/ended.ts";
 import { startReceiver } from "../monitor/receiver.ts";
 import { eventually, startMonitor } from "../monitor/started.ts";
-import { BackupSite } from "./site.ts";
+import { backupsOf, startBackupSite } from "./site.ts";
 
-const site = await BackupSite.start();
-afterAll(() => site.remove());
+const site = await startBackupSite();
+afterAll(() => site.leave());
 
 async function receiverOfTest() {
   const receiver = await startReceiver();
@@ -19,7 +19,7 @@ async function receiverOfTest() {
 
 test("each scheduled run with a current backup sends it, and a backup by hand does not", async () => {
   const receiver = await receiverOfTest();
-  site.configure({ to: ["good"], every: "1d", ping: receiver.url });
+  site.writeFile({ backup: { to: ["good"], every: "1d", ping: receiver.url } });
   await site.prints(0, "sent the ping", "backup", "--if-due");
   expect(await site.json("backup", "--if-due")).toMatchObject({ ping: { sent: true } });
   await site.must("backup");
@@ -29,7 +29,7 @@ test("each scheduled run with a current backup sends it, and a backup by hand do
 test("a run that misses a location sends none, until that location has the backup", async () => {
   const receiver = await receiverOfTest();
   writeFileSync(site.at("disk"), "");
-  site.configure({ to: ["first", "disk/second"], every: "1d", ping: receiver.url });
+  site.writeFile({ backup: { to: ["first", "disk/second"], every: "1d", ping: receiver.url } });
   await site.prints(3, "The ping was not sent", "backup", "--if-due");
   await site.prints(3, "The ping was not sent", "backup", "--if-due");
   expect(receiver.pings).toBe(0);
@@ -41,17 +41,17 @@ test("a run that misses a location sends none, until that location has the backu
 test("a ping that cannot be sent is reported without its URL, also with --quiet, and the backup stays", async () => {
   const receiver = await startReceiver();
   receiver.close();
-  site.configure({ to: ["unheard"], every: "1d", ping: receiver.url });
+  site.writeFile({ backup: { to: ["unheard"], every: "1d", ping: receiver.url } });
   const ended = await site.prints(3, "The ping was not sent: ECONNREFUSED", "backup", "--if-due", "--quiet");
   expect(said(ended)).not.toContain("secret-path");
-  site.configure({ to: ["unheard"], every: "1d", ping: "${NO_SUCH_PING}" });
+  site.writeFile({ backup: { to: ["unheard"], every: "1d", ping: "${NO_SUCH_PING}" } });
   await site.prints(3, "the environment variable NO_SUCH_PING is not set", "backup", "--if-due");
-  expect((await site.list()).backups).toHaveLength(1);
+  expect((await backupsOf(site)).backups).toHaveLength(1);
 });
 
 test("a failed run sends none, and neither a journal nor a backup has the URL", async () => {
   const receiver = await receiverOfTest();
-  site.configure({ to: ["failing"], every: "1s", ping: receiver.url });
+  site.writeFile({ backup: { to: ["failing"], every: "1s", ping: receiver.url } });
   await site.must("stop", "--yes");
   await site.prints(1, "", "backup", "--if-due");
   expect(receiver.pings).toBe(0);
@@ -70,7 +70,7 @@ test("a failed run sends none, and neither a journal nor a backup has the URL", 
 test("serve sends none after a backup that misses a location, and sends it after the copy", async () => {
   const receiver = await receiverOfTest();
   writeFileSync(site.at("mount"), "");
-  site.configure({ to: ["served", "mount/served"], every: "1d", ping: receiver.url });
+  site.writeFile({ backup: { to: ["served", "mount/served"], every: "1d", ping: receiver.url } });
   const monitor = await startMonitor(site.at("."), openWorld, { pace: { api: "200ms", hosts: "2s", standby: "1s" } });
   onTestFinished(() => monitor.close());
   await eventually(() => monitor.state().schedules.find(({ job }) => job === "backup")?.last?.ok).toBe(false);

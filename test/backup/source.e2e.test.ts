@@ -10,12 +10,12 @@ import { takeBackup } from "../../src/jobs/backup/take-backup.ts";
 import { verifyBackup } from "../../src/jobs/backup/verify-backup.ts";
 import type { World } from "../../src/world/world.ts";
 import { until } from "../support/until.ts";
-import { BackupSite } from "./site.ts";
+import { startBackupSite } from "./site.ts";
 
-const site = await BackupSite.start("3.5.30", {
+const site = await startBackupSite("3.5.30", {
   etcd: { version: "3.5.30", settings: { "quota-backend-bytes": "16MiB" } },
 });
-afterAll(() => site.remove());
+afterAll(() => site.leave());
 
 const through = (world: World, member: Member): World => ({
   ...world,
@@ -23,7 +23,7 @@ const through = (world: World, member: Member): World => ({
 });
 
 test("a snapshot that breaks off is taken again, and leaves nothing", async () => {
-  site.configure({ to: ["broken"], compress: "none" });
+  site.writeFile({ backup: { to: ["broken"], compress: "none" } });
   await site.inWorld(async (spec, world, member) => {
     let failures = 4;
     async function* snapshot(): AsyncGenerator<Uint8Array> {
@@ -50,7 +50,7 @@ test("a compaction during the transfer does not prevent the proof", () =>
   }));
 
 test("a proof fails when revision, key count or hash differ, and retention then removes nothing", async () => {
-  site.configure({ to: ["differs"], keep: { last: 1 } });
+  site.writeFile({ backup: { to: ["differs"], keep: { last: 1 } } });
   await site.inWorld(async (spec, world, member) => {
     await (await member.keys()).kv.put("new", "");
     const { backup } = await takeBackup(spec, world);

@@ -5,13 +5,13 @@ import { readContext } from "../../src/data/backup/fetch.ts";
 import { takeBackup } from "../../src/jobs/backup/take-backup.ts";
 import { everyVersion } from "../support/etcd-binaries.ts";
 import { explores } from "../support/matrix.ts";
-import { BackupSite } from "./site.ts";
+import { startBackupSite } from "./site.ts";
 
 test.each(explores ? everyVersion : ["3.4.23", "3.5.30", "3.7.3"])("etcd %s, with authentication", async (version) => {
-  const site = await BackupSite.start(version, {
+  const site = await startBackupSite(version, {
     auth: { roles: { app: [] }, users: { app: { roles: ["app"], certificate: true } } },
   });
-  onTestFinished(() => site.remove());
+  onTestFinished(() => site.leave());
   await site.inWorld(async (spec, world, member) => {
     const { kv, lease } = await member.keys();
     const proven = async (expected: object) => {

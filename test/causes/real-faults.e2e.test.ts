@@ -7,17 +7,17 @@ import { loadSpec, type Spec } from "../../src/index.ts";
 import { trustPaths } from "../../src/engine/observe/question.ts";
 import type { ClusterVerdict } from "../../src/engine/observe/verdict.ts";
 import { publishSet } from "../../src/adapters/pki/sets.ts";
-import { DatabaseCluster } from "../maintenance/database-cluster.ts";
+import { LocalCluster } from "../harness/local/cluster.ts";
 
 const flat = (text: string): string => text.replace(/\s+/g, " ");
 
 describe("on etcd 3.5", () => {
-  const cluster = new DatabaseCluster("3.5.30");
+  const cluster = new LocalCluster("3.5.30", { hasAuth: false });
   const file = join(cluster.folder, "cluster.yaml");
   const pki = join(cluster.folder, ".quorate", "trial", "pki");
   let spec: Spec;
   beforeAll(async () => {
-    await cluster.startWithoutAuth();
+    await cluster.start();
     spec = await loadSpec(file);
   });
   afterAll(() => cluster.leave());

@@ -16,7 +16,7 @@ describe("a rolling restart with an invalid setting", { timeout: 600_000 }, () =
     await site.put("kept/0");
   }
 
-  const pids = (): readonly (number | undefined)[] => members.map((name) => site.process(name)?.pid);
+  const pids = (): readonly (number | undefined)[] => members.map((name) => site.pidOf(name));
 
   it("restores the first member, restarts no other, and `undo` restarts none", async () => {
     await createCluster();
@@ -33,7 +33,7 @@ describe("a rolling restart with an invalid setting", { timeout: 600_000 }, () =
     const after = pids();
     const restarted = members.filter((_, index) => after[index] !== before[index]);
     expect(restarted, "no other member was restarted").toEqual([first]);
-    expect(site.process(first)?.argv.filter((flag) => flag.startsWith("--auth-token"))).toEqual([]);
+    expect(site.argumentsOf(first)?.filter((flag) => flag.startsWith("--auth-token"))).toEqual([]);
     const health = await site.quorate("health");
     expect(health.code, said(health)).toBe(0);
     expect(health.stdout.match(healthLines)).toHaveLength(3);

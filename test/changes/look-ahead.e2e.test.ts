@@ -40,7 +40,7 @@ describe("keys of the v2 API", { timeout: timeoutMs }, () => {
   }
   const versions = (): Promise<string[]> =>
     Promise.all(
-      site.urls().map((url) => site.withClient(url, async (client) => (await client.maintenance.status()).version)),
+      site.urls().map((url) => site.withClient(async (client) => (await client.maintenance.status()).version, url)),
     );
 
   it.each(onVersion(new35, ["3.5.30", new35]))(
@@ -67,7 +67,7 @@ describe("keys of the v2 API", { timeout: timeoutMs }, () => {
       const upgrade = site.quorate("up", "--yes").finally(() => (ended = true));
       const answers: (number | undefined)[] = [];
       const runs = (name: string, release: string): boolean =>
-        site.process(name)?.argv[0]?.includes(`etcd-v${release}/`) === true;
+        site.argumentsOf(name)?.[0]?.includes(`etcd-v${release}/`) === true;
       while (!ended) {
         const old = members.findIndex((name) => runs(name, version));
         if (old >= 0 && members.some((name) => runs(name, new36)))

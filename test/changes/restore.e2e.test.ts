@@ -76,12 +76,12 @@ describe("quorate restore", () => {
   );
 
   test("finds a setting with which etcd does not start, before any member stops", async () => {
-    const before = site.process("m0")?.pid;
+    const before = site.pidOf("m0");
     site.write({ settings: { ...settings, "auth-token": "jwt,pub-key=/absent.pem,sign-method=RS256" } });
     const refused = said(await site.quorate("restore", "--yes"));
     site.write({ settings });
     expect(refused).toMatch(/E_RESTORE_TRIAL[^]*auth/);
-    expect(site.process("m0")?.pid).toBe(before);
+    expect(site.pidOf("m0")).toBe(before);
     await site.must("plan");
   });
 
@@ -94,9 +94,9 @@ describe("quorate restore", () => {
 
   test("drops the alarms of the backup, and keeps the revision on request", async () => {
     const [url = ""] = site.urls();
-    const header = () => site.withClient(url, async ({ maintenance }) => (await maintenance.status()).header);
+    const header = () => site.withClient(async ({ maintenance }) => (await maintenance.status()).header, url);
     const { memberId = 0n, revision } = (await header()) ?? {};
-    await site.withClient(url, ({ maintenance }) => maintenance.activateAlarm(memberId, AlarmType.NOSPACE));
+    await site.withClient(({ maintenance }) => maintenance.activateAlarm(memberId, AlarmType.NOSPACE), url);
     await site.must("backup");
     await site.must("restore", "--yes", "--bump-revision", "0", "--no-fence");
     expect((await header())?.revision).toBe(revision);
@@ -104,10 +104,10 @@ describe("quorate restore", () => {
   });
 
   test("goes back to 3.4 with the snapshot of the upgrade, onto other members, which can be changed", async () => {
-    site.write({ version: "3.4.23", members: ["m3"], more: "allow-single: true" });
+    site.write({ version: "3.4.23", members: ["m3"] });
     expect(said(await site.quorate("restore", "--yes"))).toContain("it is of etcd 3.5");
     await site.must("restore", "--snapshot", saved(), "--yes");
-    expect(site.process("m0")).toBeUndefined();
+    expect(site.pidOf("m0")).toBeUndefined();
     await site.must("plan");
     await site.must("backup");
     site.write({ members: ["m3", "m4"] });

@@ -1,16 +1,15 @@
 /** A cluster of processes on this machine. Tests edit its cluster file and apply it with the built quorate. */
-import { mkdirSync, readdirSync, readFileSync, readlinkSync, rmSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
-import { openClient, type EtcdClient, type TlsMaterial } from "../etcd-client/client.ts";
+import { mkdirSync, readdirSync } from "node:fs";
+import type { EtcdClient, TlsMaterial } from "../etcd-client/client.ts";
 import { startWorkload, type Workload } from "../workload/clients/workload.ts";
-import { LocalOperator } from "../cli/quorate.ts";
 import type { Ended } from "../support/ended.ts";
-import { acceptingWeakRoles } from "../support/weak-roles.ts";
 import { freePorts } from "../support/free-ports.ts";
 import { until } from "../support/until.ts";
-import { clientOptions } from "../workload/child.ts";
 import { fillCache } from "./releases.ts";
 import { plainOutput } from "../support/plain-output.ts";
+import { LocalCluster } from "../harness/local/cluster.ts";
+import { etcdField, membersField, type Ports } from "../harness/local/file.ts";
+import { argumentsOf } from "../support/processes.ts";
 
 /** Names of all members that a cluster file can have in these tests. */
 export const names = ["m0", "m1", "m2", "m3", "m4"] as const;
@@ -30,22 +29,23 @@ export interface Wanted {
 /** Long timeouts, so that a busy machine does not cause elections. */
 const slowElections = { "heartbeat-interval": "250ms", "election-timeout": "5s" };
 
-export class ChangingSite extends LocalOperator {
-  readonly cache = join(this.folder, "cache");
+export class ChangingSite extends LocalCluster {
+  readonly cache = this.at("cache");
   override readonly env = { ...process.env, QUORATE_CACHE: this.cache, ...plainOutput };
-  readonly #ports: readonly number[];
+  #movedPorts: readonly number[] = [];
   #identity: TlsMaterial | undefined;
   wanted: Wanted;
 
-  private constructor(ports: readonly number[], wanted: Wanted) {
-    super();
-    this.#ports = ports;
+  private constructor(wanted: Wanted) {
+    super(wanted.version, { members: names, hasAuth: false });
     this.wanted = wanted;
   }
 
   /** @param versions of etcd that are available to quorate */
   static async of(versions: readonly string[], wanted: Wanted): Promise<ChangingSite> {
-    const site = new ChangingSite(await freePorts(names.length * 4), wanted);
+    const site = new ChangingSite(wanted);
+    site.#movedPorts = await freePorts(names.length * 2);
+    await site.prepare("release: { sources: [cache] }");
     mkdirSync(site.cache, { recursive: true });
     fillCache(site.cache, versions);
     site.write({});
@@ -56,15 +56,12 @@ export class ChangingSite extends LocalOperator {
   write(edit: Partial<Wanted>): void {
     this.wanted = { ...this.wanted, ...edit };
     const { version, members, settings = {}, accept = [], moved = [], more = "" } = this.wanted;
-    const lines = members.map((name) => {
-      const [client, peer] = this.#pair(name, moved);
-      return `  ${name}: { client: { port: ${client} }, peer: { port: ${peer} } }\n`;
-    });
-    const all = Object.entries({ ...slowElections, ...settings }).map(([name, value]) => `    ${name}: ${value}\n`);
-    const etcd = `etcd:\n  version: ${version}\n  accept: [${accept.join(", ")}]\n  settings:\n${all.join("")}`;
-    const odd = members.length % 2 === 1 ? "" : "allow-even: true\n";
-    const text = `name: trial\nhosts: local\n${odd}${etcd}members:\n${lines.join("")}release: { sources: [cache] }\n${acceptingWeakRoles(more)}`;
-    writeFileSync(join(this.folder, "cluster.yaml"), text);
+    this.writeFile(
+      `${etcdField(version, { ...slowElections, ...settings })}  accept: [${accept.join(", ")}]`,
+      membersField(members.map((name) => [name, this.#portsOf(name, moved)])),
+      members.length % 2 === 1 ? "" : "allow-even: true",
+      more,
+    );
   }
 
   up(...options: readonly string[]): Promise<Ended> {
@@ -73,32 +70,22 @@ export class ChangingSite extends LocalOperator {
 
   /** Client URLs of the members in the file. */
   urls({ members, moved = [] }: Pick<Wanted, "members" | "moved"> = this.wanted): readonly string[] {
-    return members.map((name) => `https://127.0.0.1:${this.#pair(name, moved)[0]}`);
+    return members.map((name) => `https://127.0.0.1:${this.#portsOf(name, moved).client}`);
   }
 
-  #pair(name: string, moved: readonly string[]): readonly [client: number, peer: number] {
-    const first = names.findIndex((one) => one === name) * 4 + (moved.includes(name) ? 2 : 0);
-    return [this.#ports[first] ?? 0, this.#ports[first + 1] ?? 0];
+  #portsOf(name: string, moved: readonly string[]): Ports {
+    if (!moved.includes(name)) return this.portsOf(name);
+    const [client = 0, peer = 0] = this.#movedPorts.slice(2 * this.names.indexOf(name));
+    return { client, peer };
   }
 
-  /** The client certificate of quorate, which no change in these tests replaces. */
-  async identity(): Promise<TlsMaterial> {
-    if (this.#identity !== undefined) return this.#identity;
-    const { files } = clientOptions(await this.etcdctlVariables());
-    if (files === undefined) throw new Error("the cluster has no TLS");
-    const [ca = "", cert = "", key = ""] = [files.ca, files.cert, files.key].map((path) => readFileSync(path, "utf8"));
-    this.#identity = { ca, cert, key };
-    return this.#identity;
+  /** No change in these tests replaces it, and an edit that is not applied yet must not be exported. */
+  override async identity(): Promise<TlsMaterial> {
+    return (this.#identity ??= await super.identity());
   }
 
-  async withClient<T>(url: string, work: (client: EtcdClient) => Promise<T>): Promise<T> {
-    const identity = await this.identity();
-    const client = openClient(url, { tls: async () => identity, deadline: 30_000 });
-    try {
-      return await work(client);
-    } finally {
-      await client.close();
-    }
+  override withClient<T>(work: (client: EtcdClient) => Promise<T>, url = this.urls()[0]): Promise<T> {
+    return super.withClient(work, url);
   }
 
   /** Writes through the first old or new address that accepts it. @throws the error of the last address */
@@ -108,7 +95,7 @@ export class ChangingSite extends LocalOperator {
     let last: unknown;
     for (const url of urls) {
       try {
-        await this.withClient(url, ({ kv }) => kv.put(key, key));
+        await this.withClient(({ kv }) => kv.put(key, key), url);
         return;
       } catch (error) {
         last = error;
@@ -119,7 +106,7 @@ export class ChangingSite extends LocalOperator {
 
   /** The member list: `m0` for a started voter, "unstarted" without a name, and " learns" added for a learner. */
   listed(): Promise<readonly string[]> {
-    return this.withClient(this.urls()[0] ?? "", async ({ cluster }) => {
+    return this.withClient(async ({ cluster }) => {
       const { members } = await cluster.list();
       return members
         .map(({ name, isLearner }) => `${name === "" ? "unstarted" : name}${isLearner ? " learns" : ""}`)
@@ -131,10 +118,10 @@ export class ChangingSite extends LocalOperator {
   async keys(prefix: string): Promise<readonly string[]> {
     const all = await Promise.all(
       this.urls().map((url) =>
-        this.withClient(url, async ({ kv }) => {
+        this.withClient(async ({ kv }) => {
           const { kvs } = await kv.range(prefix, { rangeEnd: prefixEndOf(prefix) });
           return kvs.map(({ key }) => Buffer.from(key).toString());
-        }),
+        }, url),
       ),
     );
     if (new Set(all.map((one) => one.join())).size > 1) throw new Error(`members differ: ${JSON.stringify(all)}`);
@@ -156,60 +143,20 @@ export class ChangingSite extends LocalOperator {
 
   /** The Raft term of the first member. */
   term(): Promise<bigint> {
-    return this.withClient(this.urls()[0] ?? "", async ({ maintenance }) => (await maintenance.status()).raftTerm);
-  }
-
-  dataOf(member: string): string {
-    return join(this.folder, ".quorate", "trial", "members", member, "data");
+    return this.withClient(async ({ maintenance }) => (await maintenance.status()).raftTerm);
   }
 
   /** File names of the saved snapshots. */
   saved(): readonly string[] {
-    return readdirSync(join(this.folder, ".quorate", "trial", "snapshots"));
+    return readdirSync(this.record("snapshots"));
   }
 
-  /** The process of a member, from /proc; undefined when none runs. */
-  process(member: string): { readonly pid: number; readonly argv: readonly string[] } | undefined {
-    for (const pid of readdirSync("/proc").filter((name) => /^\d+$/.test(name))) {
-      const argv = read(`/proc/${pid}/cmdline`).split("\0");
-      if (argv.includes(`--data-dir=${this.dataOf(member)}`) && exeOf(pid)) return { pid: Number(pid), argv };
-    }
-    return undefined;
-  }
-
-  /** Kills the etcd process of a member and waits until it has ended. */
-  async kill(member: string): Promise<void> {
-    const found = this.process(member);
-    if (found === undefined) throw new Error(`${member} does not run`);
-    process.kill(found.pid, "SIGKILL");
-    await until(() => this.process(member)?.pid !== found.pid);
-  }
-
-  override async leave(): Promise<void> {
-    await this.quorate("stop", "--yes");
-    for (const name of names) {
-      const left = this.process(name);
-      if (left !== undefined) process.kill(left.pid, "SIGKILL");
-    }
-    rmSync(this.folder, { recursive: true, force: true, maxRetries: 5 });
+  /** The arguments of a member's etcd; undefined when it does not run. */
+  argumentsOf(member: string): readonly string[] | undefined {
+    const pid = this.pidOf(member);
+    return pid === undefined ? undefined : argumentsOf(pid);
   }
 }
 
 const prefixEndOf = (prefix: string): string =>
   prefix.slice(0, -1) + String.fromCharCode(prefix.charCodeAt(prefix.length - 1) + 1);
-
-function read(path: string): string {
-  try {
-    return readFileSync(path, "utf8");
-  } catch {
-    return ""; // The process has just ended.
-  }
-}
-
-function exeOf(pid: string): boolean {
-  try {
-    return readlinkSync(`/proc/${pid}/exe`).endsWith("/etcd");
-  } catch {
-    return false;
-  }
-}

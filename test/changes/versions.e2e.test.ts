@@ -36,7 +36,7 @@ describe("three members with active clients", { timeout: timeoutMs }, () => {
   beforeAll(async () => {
     site = await ChangingSite.of(["3.4.23", "3.5.30", new35, new36, new37], { version: "3.4.23", members, settings });
     await site.up();
-    for (const name of members) expect(site.process(name)?.argv).toContain(flagFor("3.4.23"));
+    for (const name of members) expect(site.argumentsOf(name)).toContain(flagFor("3.4.23"));
   });
   afterAll(() => site?.leave());
 
@@ -60,10 +60,10 @@ describe("three members with active clients", { timeout: timeoutMs }, () => {
     const again = await site.quorate("plan");
     expect(again.code, said(again)).toBe(0);
     for (const url of site.urls()) {
-      const { version } = await site.withClient(url, ({ maintenance }) => maintenance.status());
+      const { version } = await site.withClient(({ maintenance }) => maintenance.status(), url);
       expect(version).toBe(to);
     }
-    for (const name of members) expect(site.process(name)?.argv).toContain(flagFor(to));
+    for (const name of members) expect(site.argumentsOf(name)).toContain(flagFor(to));
     const saved = site.saved();
     for (const [index, hop] of hops.entries()) {
       const label = `before-${hops[index - 1] ?? from}-to-${hop}`;
@@ -75,12 +75,12 @@ describe("three members with active clients", { timeout: timeoutMs }, () => {
   }
 
   it("are not upgraded from 3.4 to 3.5 before the first write", async () => {
-    const before = members.map((name) => site.process(name)?.pid);
+    const before = members.map((name) => site.pidOf(name));
     site.write({ version: "3.5.30" });
     const ended = await site.quorate("up", "--yes");
     expect(ended.code, said(ended)).toBe(1);
     expect(`${ended.stdout}${ended.stderr}`).toContain("never-written-on-3.4");
-    expect(members.map((name) => site.process(name)?.pid)).toEqual(before);
+    expect(members.map((name) => site.pidOf(name))).toEqual(before);
     site.write({ version: "3.4.23" });
     await site.put("began/on");
   });

@@ -5,14 +5,15 @@
  */
 import { readFileSync } from "node:fs";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { DatabaseCluster } from "../maintenance/database-cluster.ts";
 import { until } from "../support/until.ts";
 import { fillQuota } from "../harness/faults.ts";
 import { harm } from "../harness/harms.ts";
 import { said } from "../support/ended.ts";
+import { LocalCluster } from "../harness/local/cluster.ts";
+import { fill } from "../harness/local/data.ts";
 
 const page = readFileSync(new URL("../../docs/emergencies.md", import.meta.url), "utf8");
-const cluster = new DatabaseCluster("3.5.30");
+const cluster = new LocalCluster("3.5.30");
 const members = ["etcd-0", "etcd-1", "etcd-2"];
 const blanks: Readonly<Record<string, string>> = { MEMBER: "etcd-1", PREFIX: "/kept/" };
 
@@ -114,7 +115,7 @@ test("no member with data", async () => {
 
 // Last, since a member that joins later would replay the writes from the log, and raise the alarm again.
 test("NOSPACE", async () => {
-  await fillQuota(() => cluster.fill(32, 64));
+  await fillQuota(() => fill(cluster, 32, 64));
   await expectRepairedAsAdvised("database space exceeded");
   expect(await cluster.etcdctl("alarm", "list")).toBe("");
 });

@@ -8,6 +8,7 @@ import { until } from "../support/until.ts";
 import { onVersion } from "../support/matrix.ts";
 import { healthLines, LocalOperator } from "./quorate.ts";
 import { said } from "../support/ended.ts";
+import { pidsWith } from "../support/processes.ts";
 
 /** One cluster on this machine from `plan` to `destroy`. Each test continues from the state that the last one left. */
 describe.each(onVersion("3.5.30"))("three members of etcd %s on this machine", (version) => {
@@ -297,15 +298,7 @@ function filesBelow(folder: string): string[] {
 
 /** The process whose command line names this member's data directory. */
 function pidOf(member: string, state: string): string {
-  const data = `--data-dir=${join(state, "members", member, "data")}`;
-  const pid = readdirSync("/proc").find((name) => {
-    if (!/^\d+$/.test(name)) return false;
-    try {
-      return readFileSync(`/proc/${name}/cmdline`, "utf8").split("\0").includes(data);
-    } catch {
-      return false;
-    }
-  });
+  const [pid] = pidsWith(`--data-dir=${join(state, "members", member, "data")}`);
   if (pid === undefined) throw new Error(`${member} does not run`);
-  return pid;
+  return String(pid);
 }

@@ -8,7 +8,7 @@ it("the plan names the cluster that has the ports, and does not advise stopping 
   const text = readFileSync(site.file, "utf8");
   onTestFinished(() => {
     writeFileSync(site.file, text);
-    return site.remove();
+    return site.leave();
   });
   await site.up();
   writeFileSync(site.file, text.replace("name: trust", "name: trsut"));

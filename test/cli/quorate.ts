@@ -1,6 +1,5 @@
 /** Runs the built command in a separate process, as an operator does. */
 import assert from "node:assert/strict";
-import { execFile } from "node:child_process";
 import { mkdtempSync, rmSync } from "node:fs";
 import { readFile, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
@@ -13,8 +12,13 @@ import { said, type Ended } from "../support/ended.ts";
 import { freePorts } from "../support/free-ports.ts";
 import { plainOutput } from "../support/plain-output.ts";
 import { acceptingWeakRoles } from "../support/weak-roles.ts";
+import { execute } from "../lab/execute.ts";
+import { endProcessesIn } from "../support/processes.ts";
 
 const built = fileURLToPath(new URL("../../dist/cli/main.js", import.meta.url));
+
+/** Longer than any test, whose own limit comes first. */
+const commandLimitMs = 3_600_000;
 
 /** Runs quorate in a folder with a cluster file whose members are processes on this machine. */
 export class LocalOperator {
@@ -22,6 +26,8 @@ export class LocalOperator {
 
   readonly main: string;
   readonly env = { ...process.env, QUORATE_CACHE: join(tmpdir(), "quorate-test-cache"), ...plainOutput };
+  /** Each command so far, with all that it printed. */
+  readonly transcript: string[] = [];
   #exported: { readonly text: string; readonly stdout: string } | undefined;
 
   /** @param main the script of the command; by default that of this checkout */
@@ -31,6 +37,7 @@ export class LocalOperator {
 
   async quorate(...args: readonly string[]): Promise<Ended> {
     const ended = await this.#node([this.main, ...args]);
+    this.transcript.push(`$ quorate ${args.join(" ")}\n${said(ended)}`);
     if (args.includes("--json")) demandDescribed(args, ended.stdout);
     return ended;
   }
@@ -51,6 +58,14 @@ export class LocalOperator {
     return said(ended).replaceAll(/\s+/g, " ");
   }
 
+  /** Runs `quorate ARGS`, which must end with this code and print this text, wherever its lines break. */
+  async prints(code: number, text: string, ...args: readonly string[]): Promise<Ended> {
+    const ended = await this.quorate(...args);
+    assert.equal(ended.code, code, `quorate ${args.join(" ")}: ${said(ended)}`);
+    assert.ok(said(ended).replaceAll(/\s+/g, " ").includes(text), `"${text}" is not in: ${said(ended)}`);
+    return ended;
+  }
+
   /** What `quorate export etcdctl` prints. It runs once for each text of the cluster file, since it takes a second. */
   async etcdctlVariables(): Promise<string> {
     const text = await readFile(this.at("cluster.yaml"), "utf8");
@@ -68,29 +83,14 @@ export class LocalOperator {
   }
 
   #node(argv: readonly string[]): Promise<Ended> {
-    return new Promise<Ended>((resolve) => {
-      const child = execFile(
-        process.execPath,
-        argv,
-        { cwd: this.folder, env: this.env, maxBuffer: 64 << 20 },
-        (error, stdout, stderr) => {
-          resolve({ code: error === null ? 0 : (child.exitCode ?? 255), stdout, stderr });
-        },
-      );
-      child.stdin?.end();
-    });
+    return execute([process.execPath, ...argv], { cwd: this.folder, env: this.env, timeout: commandLimitMs });
   }
 
   /** Runs `quorate ARGS` in a pseudo-terminal, and types this text. @returns everything that was displayed */
-  atTerminal(args: readonly string[], typed: string): Promise<string> {
+  async atTerminal(args: readonly string[], typed: string): Promise<string> {
     const command = [process.execPath, this.main, ...args].map((word) => `'${word}'`).join(" ");
-    return new Promise((resolve) => {
-      const script = ["--quiet", "--command", command, "/dev/null"];
-      const child = execFile("script", script, { cwd: this.folder, env: this.env }, (_error, stdout) =>
-        resolve(stdout),
-      );
-      child.stdin?.end(typed);
-    });
+    const options = { cwd: this.folder, env: this.env, input: typed, timeout: commandLimitMs };
+    return (await execute(["script", "--quiet", "--command", command, "/dev/null"], options)).stdout;
   }
 
   /** The output of `quorate ARGS --json`; the exit code is ignored. */
@@ -113,18 +113,10 @@ export class LocalOperator {
     return ended;
   }
 
-  /** The same without the section `auth`, as releases before 0.5.0 wrote the file. */
-  async initWithoutAuth(version = "3.5.30"): Promise<Ended> {
-    const ended = await this.init(version);
-    const file = join(this.folder, "cluster.yaml");
-    await writeFile(file, (await readFile(file, "utf8")).replace(/^#.*\nauth:\n(?: .*\n)+/m, ""));
-    return ended;
-  }
-
-  /** Stops the members and removes the folder. */
+  /** Kills the members, and removes the folder. */
   async leave(): Promise<void> {
-    await this.quorate("stop", "--yes");
-    rmSync(this.folder, { recursive: true, force: true });
+    await endProcessesIn(this.folder);
+    rmSync(this.folder, { recursive: true, force: true, maxRetries: 5 });
   }
 }
 

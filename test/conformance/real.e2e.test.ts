@@ -1,10 +1,11 @@
-import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { existsSync } from "node:fs";
 import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { LocalOperator } from "../cli/quorate.ts";
 import { said } from "../support/ended.ts";
 import { until } from "../support/until.ts";
+import { pidsWith } from "../support/processes.ts";
 
 const names = ["etcd-0", "etcd-1", "etcd-2"] as const;
 
@@ -64,15 +65,7 @@ function signal(pid: number, name: "SIGSTOP" | "SIGCONT"): void {
 
 /** The PID of the process with this data folder, or 0. Zombie processes have no arguments, so they do not count. */
 function processOf(data: string): number {
-  const pid = readdirSync("/proc").find((name) => {
-    if (!/^\d+$/.test(name)) return false;
-    try {
-      return readFileSync(`/proc/${name}/cmdline`, "utf8").split("\0").includes(`--data-dir=${data}`);
-    } catch {
-      return false; // The process has just ended.
-    }
-  });
-  return Number(pid ?? 0);
+  return pidsWith(`--data-dir=${data}`)[0] ?? 0;
 }
 
 function lives(pid: number): boolean {

@@ -1,14 +1,13 @@
 /** Clusters that are set up unlike quorate's own: metrics apart from gRPC, logins by token, passwords without TLS. */
-import { readFileSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { SecuredCluster } from "../auth/secured-cluster.ts";
 import { quorate } from "../cli/memory-terminal.ts";
 import { said } from "../support/ended.ts";
 import { openClient } from "../etcd-client/client.ts";
 import { freePorts } from "../support/free-ports.ts";
 import { realEtcd, type RealEtcd } from "../support/real-etcd.ts";
 import { until } from "../support/until.ts";
+import { LocalCluster } from "../harness/local/cluster.ts";
+import { etcdctlAs } from "../auth/as-user.ts";
 
 async function started(args: readonly string[], start = true): Promise<RealEtcd> {
   const etcd = await realEtcd({ version: "3.5.30", tls: false, args, start });
@@ -50,15 +49,13 @@ test("a token logs in, and is in no message", async () => {
 });
 
 test("a cluster file with passwords and without TLS is backed up and restored as ETCDCTL_USER", async () => {
-  const cluster = new SecuredCluster();
+  const cluster = new LocalCluster("3.5.30", { hasAuth: false });
   onTestFinished(() => cluster.leave());
-  await cluster.start("3.5.30");
-  const file = join(cluster.folder, "cluster.yaml");
-  writeFileSync(file, `${readFileSync(file, "utf8").replace(/^tls:.*\n/m, "")}\ntls: off\n`);
+  await cluster.prepare("tls: off");
   await cluster.must("up", "--yes");
   const root = { user: "root", password: "first" };
   const etcdctl = async (line: string): Promise<string> => {
-    const { code, stdout, stderr } = await cluster.etcdctl(root, ...line.split(" "));
+    const { code, stdout, stderr } = await etcdctlAs(cluster, root, ...line.split(" "));
     expect(code, stderr).toBe(0);
     return stdout;
   };
@@ -82,5 +79,5 @@ test("a cluster file with passwords and without TLS is backed up and restored as
   const refused = await cluster.quorate("restore", "--yes", "--user", "admin:two", "--auth-from-backup");
   expect([refused.code, said(refused)]).toEqual([1, expect.stringContaining("has another password")]);
   await cluster.must("restore", "--yes", "--user", "admin:two");
-  expect((await cluster.etcdctl({ user: "admin", password: "two" }, "get", "a")).code).toBe(0);
+  expect((await etcdctlAs(cluster, { user: "admin", password: "two" }, "get", "a")).code).toBe(0);
 });

@@ -6,8 +6,9 @@ import { expect, onTestFinished, test } from "vitest";
 import { open } from "../../src/index.ts";
 import { needProgram } from "../support/programs.ts";
 import { clientOptions } from "../workload/child.ts";
-import { advisedIn, LeasedCluster, lineOfType } from "./leased-cluster.ts";
+import { valueAt, advisedIn, lineOfType } from "./leases.ts";
 import { patroniKeys } from "./sample-keys.ts";
+import { LocalCluster } from "../harness/local/cluster.ts";
 
 const curl = needProgram("curl");
 const slow = { timeout: 600_000 };
@@ -15,8 +16,8 @@ const old = [patroniKeys["config"], patroniKeys["initialize"]];
 const config = '{"ttl":60,"loop_wait":10,"retry_timeout":10}';
 const systemId = "7554893012345678901";
 
-async function start(version: string, settings?: Record<string, string>): Promise<LeasedCluster> {
-  const etcd = new LeasedCluster(version);
+async function start(version: string, settings?: Record<string, string>): Promise<LocalCluster> {
+  const etcd = new LocalCluster(version);
   onTestFinished(() => etcd.leave(), slow.timeout);
   await etcd.start(settings);
   await etcd.etcdctl("put", "/pg/config", `${patroniKeys["config"]}`);
@@ -24,8 +25,8 @@ async function start(version: string, settings?: Record<string, string>): Promis
   return etcd;
 }
 
-const valuesIn = (etcd: LeasedCluster): Promise<string[]> =>
-  Promise.all([etcd.valueAt("/pg/config"), etcd.valueAt("/pg/initialize")]);
+const valuesIn = (etcd: LocalCluster): Promise<string[]> =>
+  Promise.all([valueAt(etcd, "/pg/config"), valueAt(etcd, "/pg/initialize")]);
 
 test("present values outlast two restores, and the printed commands bring the old ones back", slow, async () => {
   const etcd = await start("3.6.16");
@@ -37,7 +38,7 @@ test("present values outlast two restores, and the printed commands bring the ol
   renameSync(join(etcd.folder, ".quorate/trial/backups"), join(etcd.folder, "moved backups"));
   const { stdout } = await etcd.must("restore", "--yes", "--vault", "moved backups", "--revision", "4");
   expect(await valuesIn(etcd)).toEqual([config, systemId]);
-  expect(await etcd.valueAt("/pg/status")).toBe("");
+  expect(await valueAt(etcd, "/pg/status")).toBe("");
   await etcd.must("backup", "--vault", "later");
   for (const args of advisedIn(stdout)) await etcd.must(...args, "--yes");
   expect(await valuesIn(etcd)).toEqual(old);
@@ -57,7 +58,7 @@ test("a change before consent refuses, and new keys and those of the v2 API are 
   await expect(cluster.restore({ confirm })).rejects.toMatchObject({ code: "E_REFUSED" });
   await etcd.must("restore", "--yes");
   expect(v2()).toMatchObject({ node: { value: config } });
-  expect(await etcd.valueAt("/pg/initialize")).toBe(systemId);
+  expect(await valueAt(etcd, "/pg/initialize")).toBe(systemId);
 });
 
 test("a file without a bump keeps them too; --exact and a stopped cluster warn", slow, async () => {
@@ -74,7 +75,7 @@ test("a file without a bump keeps them too; --exact and a stopped cluster warn",
   const warned = { coordination: { definitions: [{ key: "/pg/config", gets: "old" }] } };
   expect(await planned("--exact")).toMatchObject(warned);
   await etcd.must(...advisedIn(stdout).flat(), "--yes");
-  expect(await etcd.valueAt("/pg/config")).toBe(patroniKeys["config"]);
+  expect(await valueAt(etcd, "/pg/config")).toBe(patroniKeys["config"]);
   await etcd.must("stop", "--yes");
   expect(await planned()).toMatchObject(warned);
 });

@@ -5,9 +5,10 @@ import { open } from "../../src/index.ts";
 import type { RestoreKeysOptions } from "../../src/jobs/keys/restore.ts";
 import { said } from "../support/ended.ts";
 import { until } from "../support/until.ts";
-import { LeasedCluster, lineOfType } from "./leased-cluster.ts";
+import { startLock, writePatroni, valueAt, keysBelow, grantLease, lineOfType } from "./leases.ts";
+import { LocalCluster } from "../harness/local/cluster.ts";
 
-const etcd = new LeasedCluster("3.6.16");
+const etcd = new LocalCluster("3.6.16");
 beforeAll(() => etcd.start());
 afterAll(() => etcd.leave());
 
@@ -25,15 +26,15 @@ async function restoreWithRace(options: RestoreKeysOptions, ...command: readonly
 }
 
 test("an undo leaves a key under a live lease, and grants a subnet's lease again, but not the dead leader's", async () => {
-  const dead = await etcd.grant();
-  const subnet = await etcd.grant();
+  const dead = await grantLease(etcd);
+  const subnet = await grantLease(etcd);
   await etcd.etcdctl("put", "/undo/leader", "old", `--lease=${dead}`);
   await etcd.etcdctl("put", "/undo/nodes/old", "up", `--lease=${dead}`);
   await etcd.etcdctl("put", "/undo/subnet", "10.5.1.0", `--lease=${subnet}`);
   await etcd.etcdctl("put", "/undo/plain", "old");
   await etcd.etcdctl("del", "--prefix", "/undo/");
   for (const lease of [dead, subnet]) await etcd.etcdctl("lease", "revoke", lease);
-  const live = await etcd.grant();
+  const live = await grantLease(etcd);
   for (const key of ["/undo/leader", "/undo/plain"]) await etcd.etcdctl("put", key, "new", `--lease=${live}`);
   expect(lineOfType(await undelete("/undo/"), "keys-coordination")).toMatchObject({
     skipped: [
@@ -49,43 +50,43 @@ test("an undo leaves a key under a live lease, and grants a subnet's lease again
 });
 
 test("Patroni's dead leader returns only with --exact, whatever the prefix is", async () => {
-  const lease = await etcd.writePatroni("/pg/");
+  const lease = await writePatroni(etcd, "/pg/");
   await etcd.must("backup");
   await etcd.etcdctl("del", "--prefix", "/pg/");
   await etcd.etcdctl("lease", "revoke", lease);
   await undelete("/pg/");
   await restore("/pg/leader", "--drop-leases");
   const kept = ["config", "history", "initialize", "optime/leader", "status"];
-  expect(await etcd.keysBelow("/pg/")).toEqual(kept.map((name) => `/pg/${name}`));
+  expect(await keysBelow(etcd, "/pg/")).toEqual(kept.map((name) => `/pg/${name}`));
   expect(await etcd.etcdctl("lease", "list")).not.toContain(lease);
   await restore("/pg/", "--exact");
-  expect(await etcd.valueAt("/pg/leader")).toBe("p1");
+  expect(await valueAt(etcd, "/pg/leader")).toBe("p1");
 });
 
 test("--delete-extra deletes no live lock and no live leader, and a dead holder's lock does not return", async () => {
-  const dead = await etcd.grant();
+  const dead = await grantLease(etcd);
   await etcd.etcdctl("put", `/extra/lock/${dead}`, "", `--lease=${dead}`);
   await etcd.must("backup");
   await etcd.etcdctl("lease", "revoke", dead);
-  const holder = await etcd.lock("/extra/lock");
+  const holder = await startLock(etcd, "/extra/lock");
   await until(() => holder.key() !== "");
-  await etcd.writePatroni("/extra/pg/");
+  await writePatroni(etcd, "/extra/pg/");
   await etcd.etcdctl("put", "/extra/plain", "new");
   await restore("/extra/", "--delete-extra");
-  expect(await etcd.keysBelow("/extra/lock")).toEqual([holder.key()]);
-  expect(await etcd.valueAt("/extra/pg/leader")).toBe("p1");
-  expect(await etcd.keysBelow("/extra/plain")).toEqual([]);
+  expect(await keysBelow(etcd, "/extra/lock")).toEqual([holder.key()]);
+  expect(await valueAt(etcd, "/extra/pg/leader")).toBe("p1");
+  expect(await keysBelow(etcd, "/extra/plain")).toEqual([]);
 });
 
 test("an undo gives a live holder its lock back, but never without the lease", async () => {
-  const holder = await etcd.lock("/held/lock");
+  const holder = await startLock(etcd, "/held/lock");
   await until(() => holder.key() !== "");
   await etcd.etcdctl("del", "--prefix", "/held/");
   await undelete("/held/", "--drop-leases");
-  expect(await etcd.keysBelow("/held/")).toEqual([]);
+  expect(await keysBelow(etcd, "/held/")).toEqual([]);
   const output = await undelete("/held/");
   expect(lineOfType(output, "keys-coordination")).toMatchObject({ locks: ["/held/lock"] });
-  expect(await etcd.keysBelow("/held/")).toEqual([holder.key()]);
+  expect(await keysBelow(etcd, "/held/")).toEqual([holder.key()]);
 });
 
 test("--missing-only overwrites nothing, and without it the question says what is overwritten", async () => {
@@ -123,25 +124,25 @@ test.each([
   { prefix: "/race-missing/", beforeDeletion: true, missingOnly: true },
 ])("a key that a client takes between the plan and the write stays: $prefix", async (options) => {
   const key = `${options.prefix}leader`;
-  const dead = await etcd.grant();
+  const dead = await grantLease(etcd);
   await etcd.etcdctl("put", key, "old", `--lease=${dead}`);
   await etcd.etcdctl("put", `${options.prefix}plain`, "old");
   await etcd.etcdctl("del", "--prefix", options.prefix);
   await etcd.etcdctl("lease", "revoke", dead);
-  const result = await restoreWithRace(options, "put", key, "new", `--lease=${await etcd.grant()}`);
+  const result = await restoreWithRace(options, "put", key, "new", `--lease=${await grantLease(etcd)}`);
   expect(result).toMatchObject({ code: "E_KEYS_CHANGED" });
-  expect(await etcd.valueAt(key)).toBe("new");
+  expect(await valueAt(etcd, key)).toBe("new");
   expect(await etcd.etcdctl("lease", "list")).not.toContain(dead);
 });
 
 test("a lock that is taken after the plan is not deleted, and a holder that dies after it stays dead", async () => {
-  const lease = await etcd.grant();
+  const lease = await grantLease(etcd);
   const lock = `/late/lock/${lease}`;
   await etcd.etcdctl("put", "/late/kept", "old");
   await etcd.must("backup");
   await etcd.etcdctl("put", "/late/extra", "new");
   await restoreWithRace({ prefix: "/late/", deleteExtra: true }, "put", lock, "", `--lease=${lease}`);
-  expect(await etcd.keysBelow("/late/")).toEqual(["/late/kept", lock]);
+  expect(await keysBelow(etcd, "/late/")).toEqual(["/late/kept", lock]);
 
   await etcd.must("backup");
   await etcd.etcdctl("del", lock);

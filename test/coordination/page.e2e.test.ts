@@ -4,14 +4,15 @@ import { Serving } from "../heal/serving.ts";
 import { freePorts } from "../support/free-ports.ts";
 import { harm } from "../harness/harms.ts";
 import { ask, tokenIn } from "../web/served.ts";
-import { LeasedCluster } from "./leased-cluster.ts";
+import { LocalCluster } from "../harness/local/cluster.ts";
+import { writePatroni } from "./leases.ts";
 
-const etcd = new LeasedCluster("3.5.30");
+const etcd = new LocalCluster("3.5.30");
 beforeAll(() => etcd.start());
 afterAll(() => etcd.leave());
 
 test("the page's plan for a lost quorum names the leader key that is left out", async () => {
-  await etcd.writePatroni("/pg/");
+  await writePatroni(etcd, "/pg/");
   await etcd.etcdctlAt("etcd-2", "get", "/pg/sync");
   await harm(etcd, "data removed", ["etcd-0", "etcd-1"]);
   const [port] = await freePorts(1);

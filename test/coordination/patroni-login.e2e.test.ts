@@ -3,11 +3,11 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { parse } from "yaml";
-import { BrokenCluster } from "../recovery/broken-cluster.ts";
 import { needClients } from "../recovery/real-clients.ts";
 import { needProgram } from "../support/programs.ts";
 import { harm } from "../harness/harms.ts";
 import { eventually, nodes, PatroniNodes } from "./patroni-nodes.ts";
+import { LocalCluster } from "../harness/local/cluster.ts";
 
 needClients();
 needProgram("pg_ctlcluster");
@@ -15,7 +15,7 @@ const timeoutMs = 600_000;
 
 test("PostgreSQL takes writes after a restore and a recovery, without a restart", { timeout: timeoutMs }, async () => {
   // Later patches refuse the request for the members with which Patroni 4.1.0 begins.
-  const etcd = new BrokenCluster("3.5.16");
+  const etcd = new LocalCluster("3.5.16");
   let patroni: PatroniNodes | undefined;
   onTestFinished(async ({ task }) => {
     if (task.result?.state === "fail") console.error(patroni?.logs());

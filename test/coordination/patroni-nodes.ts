@@ -5,12 +5,12 @@ import { existsSync, openSync, readdirSync, readFileSync, writeFileSync } from "
 import { dirname, join } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
 import { promisify } from "node:util";
-import type { DatabaseCluster } from "../maintenance/database-cluster.ts";
 import { clients } from "../recovery/real-clients.ts";
 import { isRoot } from "../runner/namespaces.ts";
 import { freePorts } from "../support/free-ports.ts";
 import { until } from "../support/until.ts";
 import { clientOptions } from "../workload/child.ts";
+import type { LocalCluster } from "../harness/local/cluster.ts";
 
 export const nodes = ["p1", "p2", "p3"] as const;
 export type NodeName = (typeof nodes)[number];
@@ -31,14 +31,14 @@ function postgresPrograms(): string {
 }
 
 export class PatroniNodes {
-  readonly #etcd: DatabaseCluster;
+  readonly #etcd: LocalCluster;
   readonly #exported: object | undefined;
   readonly #bin = postgresPrograms();
   readonly #running = new Map<NodeName, ChildProcess>();
   #ports: readonly number[] = [];
 
   /** @param exported the section `etcd3` of an export; by default, the nodes connect with root's certificate */
-  constructor(etcd: DatabaseCluster, exported?: object) {
+  constructor(etcd: LocalCluster, exported?: object) {
     this.#etcd = etcd;
     this.#exported = exported;
   }

@@ -1,11 +1,11 @@
 /** etcd is set back to before a failover of PostgreSQL, while only the new primary has the last 50,000 rows. */
 import { expect, onTestFinished, test, vi } from "vitest";
-import { BrokenCluster } from "../recovery/broken-cluster.ts";
 import { needClients } from "../recovery/real-clients.ts";
 import { oneOf } from "../support/matrix.ts";
 import { needProgram } from "../support/programs.ts";
 import { harm } from "../harness/harms.ts";
 import { eventually, nodes, PatroniNodes, type NodeName } from "./patroni-nodes.ts";
+import { LocalCluster } from "../harness/local/cluster.ts";
 
 needClients();
 needProgram("pg_ctlcluster");
@@ -17,15 +17,15 @@ const patient = { ttl: 200, retry_timeout: 90 };
 /** These are the lowest values that Patroni accepts. */
 const hasty = { ttl: 20, retry_timeout: 3 };
 
-async function start(settings: object): Promise<{ etcd: BrokenCluster; patroni: PatroniNodes }> {
-  const etcd = new BrokenCluster("3.5.30");
+async function start(settings: object): Promise<{ etcd: LocalCluster; patroni: PatroniNodes }> {
+  const etcd = new LocalCluster("3.5.30", { hasAuth: false });
   const patroni = new PatroniNodes(etcd);
   onTestFinished(async ({ task }) => {
     if (task.result?.state === "fail") console.error(patroni.logs());
     await patroni.stop();
     await etcd.leave();
   }, timeoutMs);
-  await etcd.startWithoutAuth();
+  await etcd.start();
   await patroni.start(settings);
   return { etcd, patroni };
 }
@@ -42,17 +42,17 @@ async function expectToStay(patroni: PatroniNodes, primary: NodeName, setBack: (
   for (const node of nodes) expect(await patroni.rowsOn(node)).toBe(rows);
 }
 
-async function run(etcd: BrokenCluster, ...args: readonly string[]): Promise<string> {
+async function run(etcd: LocalCluster, ...args: readonly string[]): Promise<string> {
   const { stdout, stderr } = await etcd.must(...args, "--yes");
   return stdout + stderr;
 }
 
-async function revisionAfter(etcd: BrokenCluster, ...args: readonly string[]): Promise<string> {
+async function revisionAfter(etcd: LocalCluster, ...args: readonly string[]): Promise<string> {
   const { header } = JSON.parse(await etcd.etcdctl(...args, "-w", "json")) as { header: { revision: number } };
   return String(header.revision);
 }
 
-type Way = readonly [claim: string, expectClaim: (etcd: BrokenCluster, patroni: PatroniNodes) => Promise<void>];
+type Way = readonly [claim: string, expectClaim: (etcd: LocalCluster, patroni: PatroniNodes) => Promise<void>];
 
 /** Each leaves the same keys out, so the first shows what Patroni does then. */
 const ways: readonly Way[] = [

@@ -1,24 +1,24 @@
 /** etcd is set back to before the promotion of a standby cluster of real Patroni and PostgreSQL. */
 import { expect, onTestFinished, test } from "vitest";
-import { BrokenCluster } from "../recovery/broken-cluster.ts";
 import { needClients } from "../recovery/real-clients.ts";
 import { needProgram } from "../support/programs.ts";
-import { advisedIn } from "./leased-cluster.ts";
+import { advisedIn } from "./leases.ts";
 import { eventually, PatroniNodes } from "./patroni-nodes.ts";
+import { LocalCluster } from "../harness/local/cluster.ts";
 
 needClients();
 needProgram("pg_ctlcluster");
 const timeout = 600_000;
 
 test("a promoted standby cluster stays the primary, until the old config is asked for", { timeout }, async () => {
-  const etcd = new BrokenCluster("3.5.30");
+  const etcd = new LocalCluster("3.5.30", { hasAuth: false });
   const patroni = new PatroniNodes(etcd);
   onTestFinished(async ({ task }) => {
     if (task.result?.state === "fail") console.error(patroni.logs());
     await patroni.stop();
     await etcd.leave();
   }, timeout);
-  await etcd.startWithoutAuth();
+  await etcd.start();
   await patroni.startStandby({ ttl: 200, retry_timeout: 90 });
   await etcd.must("backup");
   await patroni.promoteStandby();

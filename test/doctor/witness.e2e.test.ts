@@ -3,11 +3,11 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
 import { said } from "../support/ended.ts";
-import { BrokenCluster } from "../recovery/broken-cluster.ts";
 import { until } from "../support/until.ts";
 import { databaseIn, overwrite } from "../harness/harms.ts";
+import { LocalCluster } from "../harness/local/cluster.ts";
 
-const cluster = new BrokenCluster("3.5.30");
+const cluster = new LocalCluster("3.5.30");
 afterAll(() => cluster.leave());
 
 const names = ["etcd-0", "etcd-1", "etcd-2"];

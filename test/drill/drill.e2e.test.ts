@@ -6,14 +6,16 @@ import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import type { DrillReport } from "../../src/index.ts";
 import { said } from "../support/ended.ts";
-import { DatabaseCluster } from "../maintenance/database-cluster.ts";
 import { onVersion } from "../support/matrix.ts";
 import { until } from "../support/until.ts";
+import { LocalCluster } from "../harness/local/cluster.ts";
+import { lastStagesOf } from "../harness/local/runs.ts";
+import { startOf } from "../support/processes.ts";
 
 const consent = ["--yes", "--name", "trial"];
 
 describe.each(onVersion("3.7.3"))("a drill on etcd %s", (version) => {
-  const cluster = new DatabaseCluster(version);
+  const cluster = new LocalCluster(version);
   beforeAll(async () => {
     await cluster.start();
     await cluster.etcdctl("put", "quorate-drills", "of the operator");
@@ -60,7 +62,7 @@ describe.each(onVersion("3.7.3"))("a drill on etcd %s", (version) => {
     expect(report?.retried).toBeGreaterThan(0);
     expect(report?.watchEvents).toBeGreaterThan(report?.writes ?? Number.NaN);
     expect(JSON.parse(stdout.trim().split("\n").at(-1) ?? "")).toMatchObject({ type: "drill", ...report });
-    expect(await cluster.stages()).toEqual([`kill the leader ${leader} under load`]);
+    expect(await lastStagesOf(cluster)).toEqual([`kill the leader ${leader} under load`]);
     expect(await keys()).toEqual(["quorate-drills"]);
   });
 
@@ -122,11 +124,6 @@ describe.each(onVersion("3.7.3"))("a drill on etcd %s", (version) => {
   });
 });
 
-/** A zombie has no command line. */
 function runs(pid: number): boolean {
-  try {
-    return readFileSync(`/proc/${pid}/cmdline`).length > 0;
-  } catch {
-    return false;
-  }
+  return startOf(pid) !== undefined;
 }

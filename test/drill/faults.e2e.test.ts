@@ -10,16 +10,17 @@ import { drill } from "../../src/jobs/drill/drill.ts";
 import type { History } from "../../src/jobs/drill/history.ts";
 import { demandDescribed } from "../cli/output.ts";
 import { said } from "../support/ended.ts";
-import { DatabaseCluster } from "../maintenance/database-cluster.ts";
 import { until } from "../support/until.ts";
 import { clientOptions } from "../workload/child.ts";
 import { randomFrom } from "../workload/model-history.ts";
 import { mutations } from "../workload/mutations.ts";
 import { byPorcupine, byQuorate, historiesIn, needPorcupine } from "./porcupine.ts";
 import { staleProxy } from "./stale-proxy.ts";
+import { LocalCluster } from "../harness/local/cluster.ts";
+import { pidsWith } from "../support/processes.ts";
 
 needPorcupine();
-const cluster = new DatabaseCluster("3.6.16");
+const cluster = new LocalCluster("3.6.16");
 beforeAll(() => cluster.start());
 afterAll(() => cluster.leave());
 
@@ -59,18 +60,21 @@ test("lost data is rebuilt by healing's job after a tested backup, and the old d
   expect((await cluster.must("backups")).stdout).toMatch(/^0001-.* \d+\w+ ago /m);
 });
 
+/** The processes that wait to end a drill's fault on this member. */
+const awaitingUndo = (member: string) => pidsWith(cluster.record("members", member, "state", "drill", "await"));
+
 test("the host of a killed drill does not put old data back in the middle of another repair", async () => {
   const member = await cluster.nameOf("follower");
   // Right before the drill's own repair would remove the member.
   const killed = await cluster.killedAt(7, "drill", "lose-data", "--member", member, ...consent);
   // Held, so that its time runs out only after the removal.
-  const waiting = cluster.awaitingUndo(member);
+  const waiting = awaitingUndo(member);
   for (const pid of waiting) process.kill(pid, "SIGSTOP");
   expect([killed.code, waiting.length > 0], said(killed)).toEqual([255, true]);
   const removal = await cluster.killedAt(2, "recover", "--yes");
   for (const pid of waiting) process.kill(pid, "SIGCONT");
   expect(await cluster.etcdctl("member", "list"), said(removal)).not.toContain(member);
-  await until(() => cluster.awaitingUndo(member).length === 0, 180_000);
+  await until(() => awaitingUndo(member).length === 0, 180_000);
   expect(existsSync(join(cluster.dataOf(member), "member"))).toBe(false);
   await cluster.must("recover", "--yes");
   const finished = await cluster.quorate("drill", ...consent);

@@ -21,7 +21,7 @@ describe("with TLS and authentication", { timeout: timeoutMs }, () => {
   const subjectOf = (client: string): string => new X509Certificate(read(cluster.at(client, `${client}.pem`))).subject;
 
   // The file is that of `init`, so every export has to bring its own user.
-  beforeAll(() => cluster.start(consumers), timeoutMs);
+  beforeAll(() => cluster.create(consumers), timeoutMs);
   afterAll(() => cluster.leave());
 
   test("kubeadm accepts its file, reaches etcd, and writes flags with which the API server runs", async () => {
@@ -188,7 +188,7 @@ describe("with TLS and authentication", { timeout: timeoutMs }, () => {
 
 describe("a cluster without authentication", { timeout: timeoutMs }, () => {
   const cluster = new HandedCluster();
-  beforeAll(() => cluster.start("auth: { enabled: false }"), timeoutMs);
+  beforeAll(() => cluster.create("auth: { enabled: false }"), timeoutMs);
   afterAll(() => cluster.leave());
 
   test.each([
@@ -214,7 +214,7 @@ describe("a cluster without authentication", { timeout: timeoutMs }, () => {
 
 describe("without TLS", { timeout: timeoutMs }, () => {
   const cluster = new HandedCluster();
-  beforeAll(() => cluster.start("tls: off"), timeoutMs);
+  beforeAll(() => cluster.create({ tls: "off", auth: undefined }), timeoutMs);
   afterAll(() => cluster.leave());
 
   test("each client gets only its settings, which name no certificate", async () => {

@@ -1,18 +1,17 @@
 /** A cluster of one real member, and the real programs that read what is exported for them. */
-import { execFile } from "node:child_process";
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { parseEnv } from "node:util";
 import { expect } from "vitest";
 import { open, type ClientExport, type Cluster, type ExportedClient } from "../../src/index.ts";
-import { LocalOperator } from "../cli/quorate.ts";
 import { said, type Ended } from "../support/ended.ts";
 import { clients, launchApiServer } from "../recovery/real-clients.ts";
 import { etcdFolder } from "../support/etcd-binaries.ts";
-import { freePorts } from "../support/free-ports.ts";
 import { until } from "../support/until.ts";
-import { acceptingWeakRoles } from "../support/weak-roles.ts";
+import { LocalCluster, type Shape } from "../harness/local/cluster.ts";
+import type { Fields } from "../harness/local/file.ts";
+import { execute } from "../lab/execute.ts";
 
 const version = "3.5.30";
 
@@ -20,37 +19,25 @@ export const run = (
   program: string,
   args: readonly string[],
   env: NodeJS.ProcessEnv = {},
-  timeoutMs = 60_000,
-): Promise<Ended> =>
-  new Promise((resolve) => {
-    const child = execFile(program, args, { env, timeout: timeoutMs }, (error, stdout, stderr) =>
-      resolve({ code: error === null ? 0 : (child.exitCode ?? 255), stdout, stderr }),
-    );
-  });
+  timeout = 60_000,
+): Promise<Ended> => execute([program, ...args], { env, timeout });
 
 export const variablesIn = (path: string): NodeJS.Dict<string> => parseEnv(readFileSync(path, "utf8"));
 
-export class HandedCluster extends LocalOperator {
-  url = "";
-  #start = "";
-
-  async start(more: string, etcdVersion = version): Promise<void> {
-    const [client, peer] = await freePorts(2);
-    await this.init(etcdVersion);
-    const member = `allow-single: true\nmembers:\n  etcd-0: { client: { port: ${client} }, peer: { port: ${peer} } }\n`;
-    this.#start = readFileSync(this.at("cluster.yaml"), "utf8").replace(/^members:\n(?: .*\n)+/m, member);
-    this.url = `${more.includes("tls: off") ? "http" : "https"}://127.0.0.1:${client}`;
-    await this.up(more);
+export class HandedCluster extends LocalCluster {
+  constructor(etcdVersion = version, shape: Shape = {}) {
+    super(etcdVersion, { members: ["etcd-0"], ...shape });
   }
 
-  write(more: string): void {
-    let start = /^tls:/m.test(more) ? this.#start.replace(/^tls:.*\n(?: .*\n)*/m, "") : this.#start;
-    if (/^(auth:|tls: off)/m.test(more)) start = start.replace(/^auth:.*\n(?: .*\n)*/m, "");
-    writeFileSync(this.at("cluster.yaml"), `${start}\n${acceptingWeakRoles(more)}\n`);
+  get url(): string {
+    const scheme = readFileSync(this.file, "utf8").includes("tls: off") ? "http" : "https";
+    return `${scheme}://127.0.0.1:${this.portsOf("etcd-0").client}`;
   }
 
-  async up(more: string): Promise<void> {
-    this.write(more);
+  /** Creates the cluster. @param fields of its first file; a later one has only its own */
+  async create(fields: Fields): Promise<void> {
+    await this.prepare();
+    this.writeFile(fields);
     await this.must("up", "--yes");
   }
 

@@ -5,8 +5,8 @@ import type { Problem } from "../../src/engine/plan/plan.ts";
 import { freePorts } from "../support/free-ports.ts";
 import { HandedCluster } from "./handed-cluster.ts";
 
-const cluster = new HandedCluster();
-const file: string = cluster.at("cluster.yaml");
+const cluster = new HandedCluster("3.5.30", { members: ["etcd-0", "etcd-1", "etcd-2"], hasAuth: false });
+const { file } = cluster;
 const edit = (change: (text: string) => string): void => writeFileSync(file, change(readFileSync(file, "utf8")));
 
 async function changePorts(): Promise<void> {
@@ -33,9 +33,7 @@ const canWrite = async (): Promise<boolean> =>
   (await cluster.asFlannel("put", "/kubernetes/network/a", "1")).code === 0;
 
 beforeAll(async () => {
-  await cluster.initWithoutAuth();
-  edit((text) => `${text.replace(/^tls:.*\n(?: .*\n)*/m, "")}\ntls: off\n`);
-  await cluster.must("up", "--yes");
+  await cluster.create("tls: off");
   await cluster.export("flannel");
 });
 afterAll(() => cluster.leave());

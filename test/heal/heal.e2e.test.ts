@@ -7,15 +7,15 @@ import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { afterAll, beforeAll, beforeEach, expect, test } from "vitest";
 import type { ClusterState, Prepared, Update } from "../../src/serve/web/protocol.ts";
-import { childrenOf, startOf } from "../lab/process.ts";
-import { DatabaseCluster } from "../maintenance/database-cluster.ts";
 import { freePorts } from "../support/free-ports.ts";
 import { until } from "../support/until.ts";
 import { harm } from "../harness/harms.ts";
 import { ask, tokenIn } from "../web/served.ts";
 import { quickPaces, Serving } from "./serving.ts";
+import { LocalCluster } from "../harness/local/cluster.ts";
+import { childrenOf, startOf } from "../support/processes.ts";
 
-const cluster = new DatabaseCluster("3.5.30");
+const cluster = new LocalCluster("3.5.30");
 const [port] = await freePorts(1);
 const api = `http://127.0.0.1:${port}/api`;
 const names = ["etcd-0", "etcd-1", "etcd-2"];

@@ -1,18 +1,19 @@
 /** `quorate keys` and its neighbours on a real etcd, which etcdctl writes to. The tests build on each other. */
 import { execFileSync, spawn, spawnSync } from "node:child_process";
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
-import { BackupSite } from "../backup/site.ts";
+import { startBackupSite } from "../backup/site.ts";
 import { etcdFolder } from "../support/etcd-binaries.ts";
 import { smallDisk } from "../support/small-disk.ts";
+import type { LocalCluster } from "../harness/local/cluster.ts";
 
-let site: BackupSite;
+let site: LocalCluster;
 let variables: string;
 
 beforeAll(async () => {
-  site = await BackupSite.start();
+  site = await startBackupSite();
   variables = await site.etcdctlVariables();
 });
-afterAll(() => site.remove());
+afterAll(() => site.leave());
 
 const etcdctl = (words: string) =>
   execFileSync("sh", ["-c", `${variables}${etcdFolder("3.5.30")}/etcdctl ${words}`], {

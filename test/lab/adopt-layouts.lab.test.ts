@@ -6,10 +6,9 @@ import { adoptEach, trust } from "./adopt-each.ts";
 import { tutorialCertificates } from "./by-hand.ts";
 import { buildByRow } from "./by-row.ts";
 import { settings, twoClusters } from "./rows.ts";
-import type { Ended } from "./execute.ts";
 import { createLab, tutorialHosts, type Lab } from "./lab.ts";
 import { Operator } from "./operator.ts";
-import { said } from "../support/ended.ts";
+import { type Ended, said } from "../support/ended.ts";
 
 adoptEach(settings);
 

@@ -3,11 +3,10 @@ import { mkdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { underLoad } from "./change.ts";
-import type { Ended } from "./execute.ts";
 import { Guide } from "./guide.ts";
 import { createLab, type Lab } from "./lab.ts";
 import { Operator } from "./operator.ts";
-import { said } from "../support/ended.ts";
+import { type Ended, said } from "../support/ended.ts";
 
 describe("authentication under client load", () => {
   const guide = new Guide("clients", "Users and roles");

@@ -15,7 +15,7 @@ import {
 import { join } from "node:path";
 import { afterAll, expect, onTestFinished, test, vi } from "vitest";
 import { openWorld } from "../../src/world/open.ts";
-import { BackupSite } from "../backup/site.ts";
+import { backupsOf, startBackupSite } from "../backup/site.ts";
 import { putBackup, storeWith } from "../backup/stores.ts";
 import { eventually, startMonitor } from "../monitor/started.ts";
 import { etcdFolder } from "../support/etcd-binaries.ts";
@@ -31,8 +31,8 @@ const ssh = `#!/bin/sh\nexec ${inside(lab.name, ["/usr/bin/ssh"]).join(" ")} "$@
 writeFileSync(join(lab.folder, "ssh"), ssh, { mode: 0o700 });
 for (const [name, value] of Object.entries({ ...lab.env, PATH: `${lab.folder}:${process.env["PATH"]}` }))
   vi.stubEnv(name, value);
-const site = await BackupSite.start();
-afterAll(() => Promise.all([site.remove(), s3.stop(), lab.destroy()]));
+const site = await startBackupSite();
+afterAll(() => Promise.all([site.leave(), s3.stop(), lab.destroy()]));
 
 const shell = (script: string) =>
   execFileSync("sh", ["-ec", script], { cwd: site.folder, encoding: "utf8", stdio: "pipe" });
@@ -57,7 +57,7 @@ function smallDisk(name: string, size: string) {
 }
 
 test("the next tick fills a location that has missed a backup", async () => {
-  site.configure({ ...yearly, to: ["near", "far"] });
+  site.writeFile({ backup: { ...yearly, to: ["near", "far"] } });
   await site.must("backup", "--if-due");
   const bringBack = takeAway("far");
   await site.prints(3, "E_VAULT", "backup");
@@ -80,7 +80,7 @@ test("serve fills it too, shows pins and the archive, and takes a backup at its 
   await site.must("backup", "pin", "1", "first");
   await eventually(() => far()?.marks.at(-1)?.pin).toEqual({ label: "first" });
   expect(stored("near")).toHaveLength(3);
-  site.configure({ at: "* * * * *", to: ["near", "far"] });
+  site.writeFile({ backup: { at: "* * * * *", to: ["near", "far"] } });
   await eventually(() => far()?.backups).toBeGreaterThan(3);
 });
 
@@ -90,34 +90,34 @@ test.each([
 ])("%s fills a disk that was not mounted, before retention removes the source", async (_, schedule) => {
   shell("rm -rf local disk hidden .quorate/trial/backup-notes");
   const policy = { verify: false, keep: { last: 1 }, to: ["local", { url: "disk", keep: { last: 9 } }] };
-  site.configure(policy);
+  site.writeFile({ backup: policy });
   await site.must("backup");
   shell("mv disk unmounted");
   await site.prints(0, "is mounted there", "backup");
   shell("mv disk hidden; mv unmounted disk");
-  site.configure({ ...schedule, ...policy });
-  if ("every" in schedule) await eventually(async () => (await site.list()).due).toBe("backup");
+  site.writeFile({ backup: { ...schedule, ...policy } });
+  if ("every" in schedule) await eventually(async () => (await backupsOf(site)).due).toBe("backup");
   await site.quorate("backup", "--if-due");
   expect(stored("disk")).toContain(stored("hidden")[0]);
 });
 
 test("a new `keep` makes room on a disk that backups have filled", async () => {
   smallDisk("full", "1m");
-  site.configure({ to: "full", verify: false });
+  site.writeFile({ backup: { to: "full", verify: false } });
   for (let taken = 0; taken < 3; taken += 1) await site.must("backup");
   expect(() => appendFileSync(site.at("full", "rest"), Buffer.alloc(1 << 20))).toThrow("ENOSPC");
   await site.prints(1, "ENOSPC", "backup");
-  site.configure({ to: "full", verify: false, keep: { last: 1 } });
+  site.writeFile({ backup: { to: "full", verify: false, keep: { last: 1 } } });
   await site.prints(0, "removed backup 0001", "backup");
   expect(stored("full")).toEqual([expect.stringMatching(/^0004/)]);
 });
 
 test("a backup that fails names what it has removed to make room", async () => {
   smallDisk("tight", "100k");
-  site.configure({ to: "tight", verify: false });
+  site.writeFile({ backup: { to: "tight", verify: false } });
   for (let taken = 0; taken < 2; taken += 1) await site.must("backup");
   expect(() => appendFileSync(site.at("tight", "rest"), Buffer.alloc(1 << 20))).toThrow("ENOSPC");
-  site.configure({ to: "tight", verify: false, compress: "none", keep: { last: 1 } });
+  site.writeFile({ backup: { to: "tight", verify: false, compress: "none", keep: { last: 1 } } });
   await site.prints(1, "removed backup 0001", "backup");
   expect(stored("tight")).toEqual([expect.stringMatching(/^0002/)]);
 });
@@ -146,19 +146,19 @@ test("with a connection file, a location is filled while the cluster is down", a
 
 test("a test restore does not begin without room, and that marks no backup as damaged", async () => {
   smallDisk("scratch", "100m");
-  site.configure({ to: "near" });
+  site.writeFile({ backup: { to: "near" } });
   const { TMPDIR } = process.env;
   Object.assign(site.env, { TMPDIR: site.at("scratch") });
   onTestFinished(() => void Object.assign(site.env, { TMPDIR }));
   await site.prints(1, "can spare only 90", "backup", "verify");
-  expect((await site.list()).problems).toEqual([]);
+  expect((await backupsOf(site)).problems).toEqual([]);
 });
 
 test("a pin can be ended under Object Lock", async () => {
   const vault = ["--vault", `${s3.url("locking/pins")}&lock=1d`];
   await site.must("backup", "copy", "first", "--to", vault[1]!);
   expect(await site.json("backup", "unpin", "first", ...vault)).toMatchObject({ before: { label: "first" } });
-  expect((await site.list(...vault)).backups.map(({ pin }) => pin)).toEqual([undefined]);
+  expect((await backupsOf(site, ...vault)).backups.map(({ pin }) => pin)).toEqual([undefined]);
 });
 
 test("a copy continues after kill -9, and leaves nothing else", async () => {
@@ -198,7 +198,7 @@ test("another tool's encrypted snapshot is read and restored from S3, with a wor
 const copies = ["./offsite", "ssh://ops@etcd-host0/home/ops/offsite", s3.url("plain/offsite")];
 
 test("copies need neither the cluster nor the key that decrypts", async () => {
-  site.configure({ to: "first", encrypt: { recipients: recipient } });
+  site.writeFile({ backup: { to: "first", encrypt: { recipients: recipient } } });
   await etcdctl("put /a pinned");
   await site.must("backup", "--pin", "before-migration");
   await etcdctl("put /b archived");

@@ -1,11 +1,10 @@
 /** The first `up` on hosts with faults. */
 import { readFile, writeFile } from "node:fs/promises";
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from "vitest";
-import type { Ended } from "./execute.ts";
 import { fillDisk, heal, mendDisk, noExec, partition, readOnly } from "./faults.ts";
 import { createLab, type Lab } from "./lab.ts";
 import { healthLine, Operator } from "./operator.ts";
-import { said } from "../support/ended.ts";
+import { type Ended, said } from "../support/ended.ts";
 import { snapshot } from "./snapshot.ts";
 
 let lab: Lab;

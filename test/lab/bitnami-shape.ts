@@ -6,10 +6,10 @@ import { join } from "node:path";
 import { bitnamiSet, certificates, type ChartValues } from "../migrate/chart.ts";
 import { testAuthority } from "../support/test-certificates.ts";
 import { PodPlace, type PodOptions, type PodsLab } from "../harness/drivers/pods.ts";
-import type { Ended } from "./execute.ts";
 import { imageLoader, type Image } from "./images.ts";
 import { quoted } from "../harness/drivers/containers.ts";
 import { chartScripts, etcdWithShell, hookDirectory } from "./pod-shapes.ts";
+import type { Timed } from "./execute.ts";
 
 const asRoot = `flags=
 [ -z "$ETCD_ROOT_PASSWORD" ] || flags="--user=root:$ETCD_ROOT_PASSWORD"
@@ -102,7 +102,7 @@ export class BitnamiPlace extends PodPlace {
     await this.finishBootstrap();
   }
 
-  override etcdctl(member: string, args: readonly string[], input = ""): Promise<Ended> {
+  override etcdctl(member: string, args: readonly string[], input = ""): Promise<Timed> {
     const { tls, password } = this.options;
     const flags = [`--endpoints=${this.urlOf(member, 2379)}`, "--dial-timeout=20s", "--command-timeout=20s"];
     if (tls === true)

@@ -1,6 +1,7 @@
 /** A lab whose hosts are the control-plane nodes of a kubeadm cluster. */
 import { needClients } from "../recovery/real-clients.ts";
-import { until, type Ended, type ExecuteOptions } from "./execute.ts";
+import type { Ended } from "../support/ended.ts";
+import { until, type ExecuteOptions } from "./execute.ts";
 import type { LabHost } from "./host.ts";
 import { createInstalledLab } from "./kept-disks.ts";
 import { initNode, joinNode, prepareNode } from "./kubeadm-install.ts";

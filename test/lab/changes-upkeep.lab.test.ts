@@ -4,11 +4,10 @@ import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { leadBy, members, nothingToDo, underLoad, voters } from "./change.ts";
-import type { Ended } from "./execute.ts";
 import { Guide } from "./guide.ts";
 import { createLab, type Lab } from "./lab.ts";
 import { Operator } from "./operator.ts";
-import { said } from "../support/ended.ts";
+import { type Ended, said } from "../support/ended.ts";
 
 /** A small quota, which is soon exceeded. A corrupt member can start. */
 const settings = `etcd:

@@ -4,9 +4,8 @@
  */
 import { afterAll, expect, test } from "vitest";
 import { needClients } from "../recovery/real-clients.ts";
-import { said } from "../support/ended.ts";
+import { type Ended, said } from "../support/ended.ts";
 import { createPodsLab, type PodPlace } from "../harness/drivers/pods.ts";
-import type { Ended } from "./execute.ts";
 
 needClients();
 const site = await createPodsLab();

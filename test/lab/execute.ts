@@ -1,7 +1,9 @@
 import { spawn } from "node:child_process";
+import type { Ended } from "../support/ended.ts";
 
 export interface ExecuteOptions {
-  readonly env?: Readonly<Record<string, string>>;
+  /** Added to those of this process; `undefined` takes one out. */
+  readonly env?: Readonly<NodeJS.ProcessEnv>;
   readonly cwd?: string;
   /** Written to the command's standard input, which is then closed. */
   readonly input?: string;
@@ -9,11 +11,8 @@ export interface ExecuteOptions {
   readonly timeout?: number;
 }
 
-/** How a command ended. `code` is 255 when a signal ended it. */
-export interface Ended {
-  readonly code: number;
-  readonly stdout: string;
-  readonly stderr: string;
+/** `code` is 255 when a signal has ended the command. */
+export interface Timed extends Ended {
   /** Whole duration in milliseconds. */
   readonly took: number;
 }
@@ -21,7 +20,7 @@ export interface Ended {
 /**
  * Run a command and wait for its end. Any exit status is accepted. @throws Error when it cannot be started.
  */
-export function execute(argv: readonly string[], options: ExecuteOptions = {}): Promise<Ended> {
+export function execute(argv: readonly string[], options: ExecuteOptions = {}): Promise<Timed> {
   const [command, ...rest] = argv;
   if (command === undefined) throw new Error("execute needs a command");
   const begin = performance.now();

@@ -3,11 +3,10 @@ import { symlink } from "node:fs/promises";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { thisArch } from "../../src/adapters/release/arch.ts";
-import type { Ended } from "./execute.ts";
 import { createLab, type Lab } from "./lab.ts";
 import { quorateLikeOnMac } from "./like-a-mac.ts";
 import { healthLine, Operator } from "./operator.ts";
-import { said } from "../support/ended.ts";
+import { type Ended, said } from "../support/ended.ts";
 
 let lab: Lab;
 let operator: Operator;

@@ -7,11 +7,10 @@
 import { readFileSync } from "node:fs";
 import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import type { Ended } from "./execute.ts";
 import { project } from "./folders.ts";
 import { guideOutput } from "./guide-output.ts";
 import type { Operator } from "./operator.ts";
-import { said } from "../support/ended.ts";
+import { type Ended, said } from "../support/ended.ts";
 
 interface Section {
   readonly heading: string;

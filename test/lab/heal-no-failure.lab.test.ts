@@ -10,7 +10,7 @@ import { needProgram } from "../support/programs.ts";
 import { heal as reconnect, partition } from "./faults.ts";
 import { createLab, tutorialHosts, type Lab } from "./lab.ts";
 import { Operator } from "./operator.ts";
-import { childrenOf } from "./process.ts";
+import { childrenOf } from "../support/processes.ts";
 
 const strace = needProgram("strace");
 const three = tutorialHosts.map(({ name }) => name);

@@ -5,12 +5,11 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { etcdFolder } from "../support/etcd-binaries.ts";
 import { explores } from "../support/matrix.ts";
 import { buildByTutorial, tutorialCertificates } from "./by-hand.ts";
-import type { Ended } from "./execute.ts";
 import type { LabHost } from "./host.ts";
 import { createLab, type Lab } from "./lab.ts";
 import { shred } from "./on-the-host.ts";
 import { Operator } from "./operator.ts";
-import { said } from "../support/ended.ts";
+import { type Ended, said } from "../support/ended.ts";
 
 const version = "3.5.30";
 const hold = "/etc/systemd/system.control/etcd.service.d/zz-quorate-hold.conf";

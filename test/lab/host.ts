@@ -4,9 +4,10 @@ import { chmod, mkdir, readFile, rm, writeFile } from "node:fs/promises";
 import { randomUUID } from "node:crypto";
 import { join } from "node:path";
 import { makeControlGroup, machineRunsSystemd, removeControlGroup } from "./cgroup.ts";
-import { execute, must, until, type Ended, type ExecuteOptions } from "./execute.ts";
+import { execute, must, until, type Timed, type ExecuteOptions } from "./execute.ts";
 import { ipv6Of, namespaceOf } from "./network.ts";
-import { childrenOf, isProcess, killHost } from "./process.ts";
+import { killHost } from "./process.ts";
+import { childrenOf, isProcess } from "../support/processes.ts";
 
 /** One Linux host of a lab: systemd as PID 1, sshd, its own network and its own disk, which survives reboots. */
 export class LabHost {
@@ -137,7 +138,7 @@ export class LabHost {
   }
 
   /** Run a shell script on the host as root, not over the network: works while the host is cut off. */
-  async exec(script: string, options: ExecuteOptions = {}): Promise<Ended> {
+  async exec(script: string, options: ExecuteOptions = {}): Promise<Timed> {
     const enter = [
       "nsenter",
       `--target=${this.init}`,

@@ -8,12 +8,12 @@ import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { parse, stringify } from "yaml";
 import { createKubeadmLab, kubectl, untilApiReady } from "./by-kubeadm.ts";
-import { until, type Ended } from "./execute.ts";
+import { until } from "./execute.ts";
 import type { LabHost } from "./host.ts";
 import { prepareNode } from "./kubeadm-install.ts";
 import { createLab, tutorialHosts, type Lab } from "./lab.ts";
 import { Operator } from "./operator.ts";
-import { said } from "../support/ended.ts";
+import { type Ended, said } from "../support/ended.ts";
 
 const minutes = 60_000;
 

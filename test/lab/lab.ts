@@ -6,7 +6,7 @@
 import { spawn, type ChildProcess } from "node:child_process";
 import { mkdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { execute, must, type Ended, type ExecuteOptions } from "./execute.ts";
+import { execute, must, type Timed, type ExecuteOptions } from "./execute.ts";
 import { LabHost } from "./host.ts";
 import { claimLab, removeLab, removeLeftovers } from "./leftovers.ts";
 import { inside, createNetwork } from "./network.ts";
@@ -48,11 +48,11 @@ export interface Lab {
   /** @throws Error when the lab has no such host. */
   host(name: string): LabHost;
   /** Run a command as the operator, inside the lab's network. */
-  run(argv: readonly string[], options?: ExecuteOptions): Promise<Ended>;
+  run(argv: readonly string[], options?: ExecuteOptions): Promise<Timed>;
   /** Like run, but returns the running process, so that a test can observe or kill it. */
   start(argv: readonly string[], options?: { cwd?: string; env?: Readonly<Record<string, string>> }): ChildProcess;
   /** `ssh` to a host as the operator. */
-  ssh(destination: string, command: string, options?: ExecuteOptions): Promise<Ended>;
+  ssh(destination: string, command: string, options?: ExecuteOptions): Promise<Timed>;
   /** The same lab for an operator in another network namespace. The caller connects that to the lab's network. */
   seenFrom(namespace: string): Lab;
   destroy(): Promise<void>;

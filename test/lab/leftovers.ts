@@ -5,7 +5,8 @@ import { removeControlGroup } from "./cgroup.ts";
 import { execute } from "./execute.ts";
 import { labFolder } from "./folders.ts";
 import { namespaceOf, removeNetwork } from "./network.ts";
-import { killHost, startOf } from "./process.ts";
+import { killHost } from "./process.ts";
+import { startOf } from "../support/processes.ts";
 
 const running = join(labFolder, "running");
 let made = 0;

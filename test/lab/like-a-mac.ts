@@ -1,7 +1,7 @@
 /** The operator's side of a Mac, as far as Linux can imitate it: its name, no /proc, few tools, and a long TMPDIR. */
 import { mkdtemp, rm } from "node:fs/promises";
 import { join } from "node:path";
-import { must, type Ended, type ExecuteOptions } from "./execute.ts";
+import { type Timed, must, type ExecuteOptions } from "./execute.ts";
 import { project } from "./folders.ts";
 import type { Lab } from "./lab.ts";
 
@@ -10,7 +10,7 @@ const temporaryPrefix = "/tmp/quorate-mac".padEnd(42, "-");
 const tools = ["sh", "cat", "rm", "sleep", "ssh", "kubectl", "etcd", "etcdutl"];
 
 /** Runs quorate with an empty cache. The etcd on the PATH of `options` stands for one that is built for macOS. */
-export async function quorateLikeOnMac(lab: Lab, args: readonly string[], options: ExecuteOptions): Promise<Ended> {
+export async function quorateLikeOnMac(lab: Lab, args: readonly string[], options: ExecuteOptions): Promise<Timed> {
   const temporary = await mkdtemp(temporaryPrefix);
   const bin = join(temporary, "darwin");
   const link = 'mkdir "$0"; for tool; do if path=$(command -v "$tool"); then ln -s "$path" "$0"; fi; done';

@@ -1,9 +1,9 @@
 /** An operator who has logged in on a member's host, and runs quorate there without a file. */
 import { expect } from "vitest";
-import { until, type Ended } from "./execute.ts";
+import { until } from "./execute.ts";
 import type { LabHost } from "./host.ts";
 import { installQuorate } from "./operator-machine.ts";
-import { said } from "../support/ended.ts";
+import { type Ended, said } from "../support/ended.ts";
 
 export const programs = "/opt/quorate/3.5.30";
 

@@ -5,7 +5,7 @@ import { writeFile } from "node:fs/promises";
 import type { ChildProcess } from "node:child_process";
 import { join } from "node:path";
 import { etcdFolder } from "../support/etcd-binaries.ts";
-import type { Ended, ExecuteOptions } from "./execute.ts";
+import type { Timed, ExecuteOptions } from "./execute.ts";
 import { labFolder, project } from "./folders.ts";
 import type { Lab } from "./lab.ts";
 import { crashingQuorate } from "../support/crashing.ts";
@@ -79,7 +79,7 @@ export class Operator {
   readonly env: Readonly<Record<string, string>> = { QUORATE_CACHE: join(labFolder, "quorate-cache"), ...plainOutput };
 
   /** Run `quorate ARGS`. An upgrade with two rolls takes two minutes on a busy machine. */
-  quorate(args: readonly string[], options: ExecuteOptions = {}): Promise<Ended> {
+  quorate(args: readonly string[], options: ExecuteOptions = {}): Promise<Timed> {
     return this.#run([...this.command, ...args], options);
   }
 
@@ -91,11 +91,11 @@ export class Operator {
   }
 
   /** Run `quorate ARGS`, which is killed at the n-th boundary of its steps and then has the exit code 255. */
-  killedAt(boundary: number, ...args: readonly string[]): Promise<Ended> {
+  killedAt(boundary: number, ...args: readonly string[]): Promise<Timed> {
     return this.#run([process.execPath, ...crashingQuorate(boundary), ...args]);
   }
 
-  #run(argv: readonly string[], options: ExecuteOptions = {}): Promise<Ended> {
+  #run(argv: readonly string[], options: ExecuteOptions = {}): Promise<Timed> {
     const usual = { cwd: this.folder, timeout: 300_000 };
     const ended = this.lab.run(argv, { ...usual, ...options, env: { ...this.env, ...options.env } });
     return ended.finally(() => exported.clear());
@@ -121,7 +121,7 @@ export class Operator {
    * Run etcdctl with the variables that `quorate export etcdctl` prints.
    * @param overrides variables to replace, because etcdctl accepts no flag whose variable is also set
    */
-  async etcdctl(args: readonly string[], overrides: Readonly<Record<string, string>> = {}): Promise<Ended> {
+  async etcdctl(args: readonly string[], overrides: Readonly<Record<string, string>> = {}): Promise<Timed> {
     const run = await this.exportedEtcdctl(overrides);
     return await run(args);
   }

@@ -8,11 +8,11 @@ import { variablesIn } from "../export/handed-cluster.ts";
 import { blockOf, scriptOf } from "../recipes/page.ts";
 import { clients, needClients } from "../recovery/real-clients.ts";
 import { needProgram } from "../support/programs.ts";
-import { must, type Ended } from "./execute.ts";
+import { must } from "./execute.ts";
 import { createLab, tutorialHosts, type Lab } from "./lab.ts";
 import { inside, namespaceOf } from "./network.ts";
 import { Operator } from "./operator.ts";
-import { said } from "../support/ended.ts";
+import { type Ended, said } from "../support/ended.ts";
 
 needClients();
 needProgram("age-keygen");

@@ -1,10 +1,9 @@
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
-import type { Ended } from "./execute.ts";
 import { createLab, type Lab } from "./lab.ts";
 import { healthLine, Operator } from "./operator.ts";
-import { said } from "../support/ended.ts";
+import { type Ended, said } from "../support/ended.ts";
 
 const password = "correct horse";
 

@@ -1,6 +1,6 @@
 /** etcdctl, with the credentials that `quorate export etcdctl` prints. */
 import { join } from "node:path";
-import type { Ended } from "../lab/execute.ts";
+import type { Ended } from "../support/ended.ts";
 import type { Transcript } from "../cases/transcript.ts";
 import { etcdFolder } from "../support/etcd-binaries.ts";
 import { runQuorate } from "./answer.ts";

@@ -1,6 +1,6 @@
 /** The API servers as their users see them: through kubectl, and through a client that keeps writing. */
 import { createInterface } from "node:readline";
-import type { Ended } from "../lab/execute.ts";
+import type { Ended } from "../support/ended.ts";
 import { clients } from "../recovery/real-clients.ts";
 import type { Client, Site } from "./site.ts";
 

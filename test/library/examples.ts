@@ -5,8 +5,8 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { DatabaseCluster } from "../maintenance/database-cluster.ts";
 import { etcdFolder } from "../support/etcd-binaries.ts";
+import { LocalCluster } from "../harness/local/cluster.ts";
 
 export const root = fileURLToPath(new URL("../..", import.meta.url));
 
@@ -35,7 +35,7 @@ export function examplesIn(manual: string, languages: string): Example[] {
  */
 export function examplesOf(manual: string): void {
   let examples: readonly Example[] = [];
-  const operator = new DatabaseCluster("3.5.30");
+  const operator = new LocalCluster("3.5.30");
   const { folder } = operator;
   /** Without a cluster file, a test restore takes etcd from PATH, or else downloads it. */
   const env = { ...operator.env, PATH: `${etcdFolder("3.5.30")}:${process.env["PATH"]}` };

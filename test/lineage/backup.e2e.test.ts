@@ -5,12 +5,13 @@ import { memberNamed } from "../../src/cluster-file/spec.ts";
 import { numberOf } from "../../src/data/backup/names.ts";
 import { bootstrapPath } from "../../src/engine/observe/question.ts";
 import { formingText } from "../../src/engine/plan/bootstrap.ts";
-import { BackupSite } from "../backup/site.ts";
+import { startBackupSite } from "../backup/site.ts";
 import { until } from "../support/until.ts";
+import type { BackupState } from "../../src/index.ts";
 
-const site = await BackupSite.start();
-site.configure({ to: ["vault"], keep: { last: 2 } });
-afterAll(() => site.remove());
+const site = await startBackupSite();
+site.writeFile({ backup: { to: ["vault"], keep: { last: 2 } } });
+afterAll(() => site.leave());
 
 const put = (prefix: string, count: number): Promise<void> =>
   site.inWorld(async (_spec, _world, member) => {
@@ -21,7 +22,7 @@ const put = (prefix: string, count: number): Promise<void> =>
 
 async function listed(): Promise<string[]> {
   const { stdout } = await site.quorate("backups", "--json");
-  const { backups } = JSON.parse(stdout) as Awaited<ReturnType<typeof site.list>>;
+  const { backups } = JSON.parse(stdout) as BackupState;
   return backups.map(({ name, keys, breaksFrom }) => `${numberOf(name)}: ${keys}${breaksFrom ? " break" : ""}`);
 }
 

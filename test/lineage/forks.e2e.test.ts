@@ -5,10 +5,11 @@ import { afterAll, beforeAll, expect, test } from "vitest";
 import { memberNamed } from "../../src/cluster-file/spec.ts";
 import { loadSpec, type Spec } from "../../src/index.ts";
 import { said } from "../support/ended.ts";
-import { BrokenCluster, recover } from "../recovery/broken-cluster.ts";
+import { recover } from "../recovery/local-recovery.ts";
 import { harm } from "../harness/harms.ts";
+import { LocalCluster } from "../harness/local/cluster.ts";
 
-const cluster = new BrokenCluster("3.5.30");
+const cluster = new LocalCluster("3.5.30");
 const pair = ["etcd-1", "etcd-2"];
 let spec: Spec;
 

@@ -2,8 +2,9 @@
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { said } from "../support/ended.ts";
 import { until } from "../support/until.ts";
-import { DatabaseCluster } from "./database-cluster.ts";
 import { oneOf } from "../support/matrix.ts";
+import { LocalCluster } from "../harness/local/cluster.ts";
+import { replaceValue } from "../harness/local/data.ts";
 
 interface Compared {
   readonly verdict: string;
@@ -32,7 +33,7 @@ const cases = [
 describe.each(oneOf<(typeof cases)[number]>(cases[0], cases))(
   "a $role of etcd $version with wrong data",
   ({ version, role }) => {
-    const cluster = new DatabaseCluster(version);
+    const cluster = new LocalCluster(version);
     const idOf = async (name: string): Promise<string> =>
       (await cluster.members()).find(({ member }) => member === name)?.memberId ?? "";
     const alarms = async (): Promise<readonly { readonly memberId: string; readonly kind: string }[]> =>
@@ -46,7 +47,7 @@ describe.each(oneOf<(typeof cases)[number]>(cases[0], cases))(
       bad = await cluster.nameOf(role);
       others = (await cluster.members()).map(({ member }) => member).filter((member) => member !== bad);
       await cluster.stopMember(bad);
-      expect(cluster.damage(bad, "the-right-amount", "the-wrong-amount")).toBeGreaterThan(0);
+      expect(replaceValue(cluster, bad, "the-right-amount", "the-wrong-amount")).toBeGreaterThan(0);
       // The exit code is ignored: the alarm may be raised before the final check of the run.
       await cluster.quorate("up", "--yes");
       await until(async () => (await cluster.members()).every((member) => /leader|follower/.test(member.role)));

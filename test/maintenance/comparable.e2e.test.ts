@@ -1,9 +1,9 @@
-import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { LocalOperator } from "../cli/quorate.ts";
 import { said } from "../support/ended.ts";
 import { until } from "../support/until.ts";
+import { pidsWith } from "../support/processes.ts";
 
 /** After a compaction and a restart, members with equal data may report different compact revisions. */
 describe("a healthy cluster without writes that was compacted, and lost a process", () => {
@@ -32,13 +32,5 @@ describe("a healthy cluster without writes that was compacted, and lost a proces
 });
 
 function processOf(data: string): number {
-  const pid = readdirSync("/proc").find((name) => {
-    if (!/^\d+$/.test(name)) return false;
-    try {
-      return readFileSync(`/proc/${name}/cmdline`, "utf8").split("\0").includes(`--data-dir=${data}`);
-    } catch {
-      return false; // The process has ended meanwhile.
-    }
-  });
-  return Number(pid ?? Number.NaN);
+  return pidsWith(`--data-dir=${data}`)[0] ?? Number.NaN;
 }

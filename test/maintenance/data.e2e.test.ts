@@ -3,8 +3,9 @@ import { dirname } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { said } from "../support/ended.ts";
 import { harm } from "../harness/harms.ts";
-import { DatabaseCluster } from "./database-cluster.ts";
 import { onVersion } from "../support/matrix.ts";
+import { LocalCluster } from "../harness/local/cluster.ts";
+import { replaceValue } from "../harness/local/data.ts";
 
 interface Compared {
   readonly verdict: string;
@@ -13,7 +14,7 @@ interface Compared {
 }
 
 describe.each(onVersion("3.4.23"))("the data of three members of etcd %s", (version) => {
-  const cluster = new DatabaseCluster(version);
+  const cluster = new LocalCluster(version);
   const compared = (): Promise<Compared> => cluster.json<Compared>("hash-check");
   const newest = async (): Promise<number> =>
     Math.max(...(await cluster.members()).map(({ revision }) => Number(revision)));
@@ -66,7 +67,7 @@ describe.each(onVersion("3.4.23"))("the data of three members of etcd %s", (vers
   test("is reported as different after one member's file was damaged", { tags: ["promise/corrupt"] }, async () => {
     bad = await cluster.nameOf("leader");
     await cluster.stopMember(bad);
-    expect(cluster.damage(bad, "the-right-amount", "the-wrong-amount")).toBeGreaterThan(0);
+    expect(replaceValue(cluster, bad, "the-right-amount", "the-wrong-amount")).toBeGreaterThan(0);
     await cluster.must("up", "--yes");
     const ended = await cluster.quorate("hash-check");
     expect(ended.code, said(ended)).toBe(3);

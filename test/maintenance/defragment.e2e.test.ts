@@ -1,18 +1,20 @@
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { said } from "../support/ended.ts";
-import { DatabaseCluster } from "./database-cluster.ts";
 import { onVersion } from "../support/matrix.ts";
+import { LocalCluster } from "../harness/local/cluster.ts";
+import { fill } from "../harness/local/data.ts";
+import { lastStagesOf } from "../harness/local/runs.ts";
 
 describe.each(onVersion("3.6.16"))("a fragmented cluster of etcd %s", (version) => {
-  const cluster = new DatabaseCluster(version);
+  const cluster = new LocalCluster(version);
   const quota = 20 << 20;
   // Half a MiB stays in use. The database is small, but is defragmented because it is near its quota.
   beforeAll(async () => {
     await cluster.start({ "quota-backend-bytes": String(quota) });
     const size = async (): Promise<number> =>
       Math.min(...(await cluster.members()).map(({ dbSize }) => Number(dbSize)));
-    await cluster.fill(64, 26);
-    while ((await size()) < quota * 0.85) await cluster.fill(64, 2);
+    await fill(cluster, 64, 26);
+    while ((await size()) < quota * 0.85) await fill(cluster, 64, 2);
   });
   afterAll(() => cluster.leave());
 
@@ -42,7 +44,7 @@ describe.each(onVersion("3.6.16"))("a fragmented cluster of etcd %s", (version) 
       const was = before.find((one) => one.member === member)?.dbSize;
       expect(Number(dbSize), member).toBeLessThan(Number(was) / 2);
     }
-    const stages = await cluster.stages();
+    const stages = await lastStagesOf(cluster);
     expect(stages).toHaveLength(4);
     expect(stages.slice(2)).toEqual([
       `transfer leadership from ${leader} before it is defragmented`,
@@ -60,7 +62,7 @@ describe.each(onVersion("3.6.16"))("a fragmented cluster of etcd %s", (version) 
   test("is defragmented again with --force", async () => {
     const ended = await cluster.quorate("defrag", "--force", "--yes");
     expect(ended.code, said(ended)).toBe(0);
-    expect((await cluster.stages()).filter((title) => title.startsWith("defragment "))).toHaveLength(3);
+    expect((await lastStagesOf(cluster)).filter((title) => title.startsWith("defragment "))).toHaveLength(3);
   });
 
   test("is not defragmented while a member is down", { tags: ["promise/keeps-quorum"] }, async () => {

@@ -3,13 +3,14 @@ import { said } from "../support/ended.ts";
 import { until } from "../support/until.ts";
 import { everyPoint, oneOf } from "../support/matrix.ts";
 import { fillQuota } from "../harness/faults.ts";
-import { DatabaseCluster } from "./database-cluster.ts";
+import { LocalCluster } from "../harness/local/cluster.ts";
+import { fill } from "../harness/local/data.ts";
 
 /** Two boundaries per step: one compaction, three defragmentations, one transfer of leadership, one disarmed alarm. */
 const boundaries = 12;
 
 describe("quorate, killed at a boundary while it recovers space", () => {
-  const cluster = new DatabaseCluster("3.5.30");
+  const cluster = new LocalCluster("3.5.30");
   beforeAll(() => cluster.start({ "quota-backend-bytes": String(4 << 20) }));
   afterAll(() => cluster.leave());
 
@@ -17,7 +18,7 @@ describe("quorate, killed at a boundary while it recovers space", () => {
   test.each(oneOf(5, everyPoint(boundaries + 1)))(
     "continues after boundary %i until the cluster accepts writes",
     async (boundary) => {
-      await fillQuota(() => cluster.fill(32, 64));
+      await fillQuota(() => fill(cluster, 32, 64));
       await until(async () => (await cluster.members()).some(({ alarms }) => alarms.includes("NOSPACE")));
       const first = await cluster.killedAt(boundary, "recover-space", "--yes");
       expect(first.code, said(first)).toBe(boundary <= boundaries ? 255 : 0);

@@ -3,10 +3,11 @@ import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { said } from "../support/ended.ts";
 import { op } from "../etcd-client/client.ts";
-import { DatabaseCluster } from "./database-cluster.ts";
+import { LocalCluster } from "../harness/local/cluster.ts";
+import { lastStagesOf } from "../harness/local/runs.ts";
 
 describe("members that are restarted without a change", () => {
-  const cluster = new DatabaseCluster("3.5.30");
+  const cluster = new LocalCluster("3.5.30");
   beforeAll(() => cluster.start());
   afterAll(() => cluster.leave());
 
@@ -38,7 +39,7 @@ describe("members that are restarted without a change", () => {
       ...[true, false, false],
     ]);
     expect(writes).toBeGreaterThan(100);
-    expect(await cluster.stages()).toEqual([
+    expect(await lastStagesOf(cluster)).toEqual([
       `restart ${third}`,
       `transfer leadership from ${second} before it is restarted`,
       `restart ${second}`,

@@ -5,12 +5,12 @@
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { said } from "../support/ended.ts";
 import { AlarmType, op } from "../etcd-client/client.ts";
-import { BrokenCluster } from "../recovery/broken-cluster.ts";
+import { LocalCluster } from "../harness/local/cluster.ts";
 
 const keys: readonly string[] = ["cfg/a", "cfg/b", "cfg/c"];
 
 /** @returns the revision of the last one */
-function rewrite(cluster: BrokenCluster, value: string, times: number = 1): Promise<bigint> {
+function rewrite(cluster: LocalCluster, value: string, times: number = 1): Promise<bigint> {
   return cluster.withClient(async ({ kv }) => {
     const success = [op.deleteRange("cfg/", { rangeEnd: "\0" }), ...keys.map((key) => op.put(key, value))];
     for (let round = 1; round < times; round += 1) await kv.txn({ success });
@@ -18,15 +18,15 @@ function rewrite(cluster: BrokenCluster, value: string, times: number = 1): Prom
   });
 }
 
-async function started(): Promise<BrokenCluster> {
-  const cluster = new BrokenCluster("3.5.30");
+async function started(): Promise<LocalCluster> {
+  const cluster = new LocalCluster("3.5.30");
   await cluster.start();
   await rewrite(cluster, "first");
   return cluster;
 }
 
 describe("after a rewrite", () => {
-  let cluster: BrokenCluster;
+  let cluster: LocalCluster;
   beforeAll(async () => void (cluster = await started()));
   afterAll(() => cluster.leave());
 
@@ -89,7 +89,7 @@ describe("after a rewrite", () => {
 });
 
 describe("when another client has compacted at a rewrite", () => {
-  async function damaged(): Promise<BrokenCluster> {
+  async function damaged(): Promise<LocalCluster> {
     const cluster = await started();
     onTestFinished(() => cluster.leave());
     await cluster.etcdctl("compact", "--physical", String(await rewrite(cluster, "destroyed")));

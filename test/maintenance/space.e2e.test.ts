@@ -3,12 +3,14 @@ import { said } from "../support/ended.ts";
 import { until } from "../support/until.ts";
 import { onVersion } from "../support/matrix.ts";
 import { fillQuota } from "../harness/faults.ts";
-import { DatabaseCluster } from "./database-cluster.ts";
+import { LocalCluster } from "../harness/local/cluster.ts";
+import { fill } from "../harness/local/data.ts";
+import { lastStagesOf } from "../harness/local/runs.ts";
 
 const quota = 16 << 20;
 
 describe.each(onVersion("3.5.30"))("a cluster of etcd %s that has no space left", (version) => {
-  const cluster = new DatabaseCluster(version);
+  const cluster = new LocalCluster(version);
   beforeAll(() => cluster.start({ "quota-backend-bytes": String(quota) }));
   afterAll(() => cluster.leave());
 
@@ -19,7 +21,7 @@ describe.each(onVersion("3.5.30"))("a cluster of etcd %s that has no space left"
   });
 
   test("raises its alarm and refuses writes", async () => {
-    await fillQuota(() => cluster.fill(64, 64));
+    await fillQuota(() => fill(cluster, 64, 64));
     await until(async () => (await cluster.members()).some(({ alarms }) => alarms.includes("NOSPACE")));
     await expect(cluster.etcdctl("put", "one", "more")).rejects.toThrow(/database space exceeded/);
   });
@@ -32,7 +34,7 @@ describe.each(onVersion("3.5.30"))("a cluster of etcd %s that has no space left"
     expect((await cluster.etcdctl("alarm", "list")).trim()).toBe("");
     expect(await cluster.etcdctl("put", "one", "more")).toBe("OK\n");
     for (const { dbSize, member } of await cluster.members()) expect(Number(dbSize), member).toBeLessThan(quota / 4);
-    const stages = await cluster.stages();
+    const stages = await lastStagesOf(cluster);
     const defragmented = stages.flatMap((title) => (title.startsWith("defragment ") ? [title.slice(11)] : []));
     expect(stages[0]).toBe("compact history");
     expect(stages.at(-1)).toBe("disarm the NOSPACE alarm");

@@ -2,22 +2,23 @@
 import { afterEach, describe, expect, it } from "vitest";
 import { said } from "../support/ended.ts";
 import { onVersion } from "../support/matrix.ts";
-import { DatabaseCluster } from "./database-cluster.ts";
+import { LocalCluster } from "../harness/local/cluster.ts";
+import { replaceValue } from "../harness/local/data.ts";
 
 describe.each(onVersion("3.4.23"))("a follower of etcd %s that has wrong data and is started again", (version) => {
-  let cluster: DatabaseCluster;
+  let cluster: LocalCluster;
   afterEach(() => cluster.leave());
 
   /** @returns the name of a damaged member, which is stopped */
   async function damaged(snapshotCount: string): Promise<string> {
-    cluster = new DatabaseCluster(version);
+    cluster = new LocalCluster(version);
     await cluster.start({ "snapshot-count": snapshotCount });
     for (let round = 0; round < 40; round += 1) await cluster.etcdctl("put", "counter", String(round));
     await cluster.etcdctl("put", "ledger", "the-right-amount");
     await cluster.etcdctl("put", "counter", "the last");
     const bad = await cluster.nameOf("follower");
     await cluster.stopMember(bad);
-    expect(cluster.damage(bad, "the-right-amount", "the-wrong-amount")).toBeGreaterThan(0);
+    expect(replaceValue(cluster, bad, "the-right-amount", "the-wrong-amount")).toBeGreaterThan(0);
     return bad;
   }
 

@@ -6,14 +6,15 @@ import { openWorld } from "../../src/world/open.ts";
 import { said } from "../support/ended.ts";
 import { eventually, startMonitor } from "../monitor/started.ts";
 import { fillQuota } from "../harness/faults.ts";
-import { DatabaseCluster } from "./database-cluster.ts";
+import { LocalCluster } from "../harness/local/cluster.ts";
+import { fill } from "../harness/local/data.ts";
 
 const running = 8 * 2 ** 20;
 const raised = 64 * 2 ** 20;
 
 // Only the second has the quota in a member's status.
 describe.each(["3.5.30", "3.6.16"])("etcd %s", (version) => {
-  const cluster = new DatabaseCluster(version);
+  const cluster = new LocalCluster(version);
 
   async function quotasOfStatus() {
     const ended = await cluster.quorate("status", "--json");
@@ -22,7 +23,7 @@ describe.each(["3.5.30", "3.6.16"])("etcd %s", (version) => {
 
   beforeAll(async () => {
     await cluster.start({ "quota-backend-bytes": String(running) });
-    await fillQuota(() => cluster.fill(2000, 1));
+    await fillQuota(() => fill(cluster, 2000, 1));
     const file = join(cluster.folder, "cluster.yaml");
     writeFileSync(file, readFileSync(file, "utf8").replace(String(running), String(raised)));
   });

@@ -6,16 +6,16 @@ import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { said } from "../support/ended.ts";
 import { openClient } from "../etcd-client/client.ts";
-import { DatabaseCluster } from "../maintenance/database-cluster.ts";
 import { freePorts } from "../support/free-ports.ts";
 import { needProgram } from "../support/programs.ts";
 import { onVersion } from "../support/matrix.ts";
 import { ask, startServe } from "../web/served.ts";
+import { LocalCluster } from "../harness/local/cluster.ts";
 
 const patiently = { timeout: 120_000, interval: 500 };
 
 describe.each(onVersion("3.6.16"))("Prometheus with etcd %s", (version) => {
-  const cluster = new DatabaseCluster(version);
+  const cluster = new LocalCluster(version);
   const at = (name: string): string => join(cluster.folder, "monitoring", name);
   const read = (name: string): string => readFileSync(at(name), "utf8");
   let serve: ReturnType<typeof startServe> | undefined;

@@ -1,16 +1,16 @@
 /** What the page says before a repair or a rehearsal is what then happens. The tests build on each other. */
 import { spawn } from "node:child_process";
-import { appendFileSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, beforeEach, expect, test } from "vitest";
 import type { ClusterState, Prepared, Update } from "../../src/serve/web/protocol.ts";
 import { said } from "../support/ended.ts";
 import { quickPaces, Serving } from "../heal/serving.ts";
-import { DatabaseCluster } from "../maintenance/database-cluster.ts";
 import { freePorts } from "../support/free-ports.ts";
 import { ask, tokenIn } from "../web/served.ts";
+import { LocalCluster } from "../harness/local/cluster.ts";
 
-const cluster = new DatabaseCluster("3.5.30");
+const cluster = new LocalCluster("3.5.30");
 const [port] = await freePorts(1);
 const api = `http://127.0.0.1:${port}/api`;
 const vaults = ["one", "two"];
@@ -62,10 +62,7 @@ async function perform(action: string, consent: object): Promise<void> {
 }
 
 beforeAll(async () => {
-  await cluster.init(cluster.version);
-  const file = join(cluster.folder, "cluster.yaml");
-  writeFileSync(file, readFileSync(file, "utf8").replace(/^auth:.*\n(?: .*\n)*/m, ""));
-  appendFileSync(file, `backup: { to: [${vaults.join(", ")}] }\n`);
+  await cluster.prepare({ auth: undefined, backup: { to: vaults } });
   await cluster.must("up", "--yes");
   await cluster.etcdctl("put", "kept", "value");
   writeFileSync(join(cluster.folder, "serve.yaml"), `listen: ${port}\n${quickPaces}`);

@@ -38,7 +38,7 @@ beforeEach(({ onTestFailed }) => onTestFailed(() => console.log(monitor.lines.jo
 afterAll(async () => {
   await monitor.close();
   receiver.close();
-  await site.remove();
+  await site.leave();
 });
 
 test("a cluster that does not exist yet is unknown, and observing it creates nothing", async () => {
@@ -81,7 +81,7 @@ test("a second monitor stands by; a killed leader is reported once, also after t
   const { leader = "", leaderChanges } = state();
   const firing = () => receiver.about("member-down").filter((one) => one === `firing ${leader}`);
   receiver.accepted.length = 0;
-  process.kill((await site.pids())[leader]!, "SIGKILL");
+  process.kill(site.pids()[leader]!, "SIGKILL");
   await eventually(state).toMatchObject({ health: "degraded", quorum: { live: 2, spare: 0 } });
   await eventually(() => state().leaderChanges).toBeGreaterThan(leaderChanges);
   await eventually(firing).toHaveLength(1);
@@ -95,17 +95,17 @@ test("a second monitor stands by; a killed leader is reported once, also after t
 test("an action is refused with another digest, and while another run has the lock", async () => {
   const { digest } = await monitor.prepare("trust", "apply");
   await expect(monitor.perform("trust", "apply", "other", "ann")).rejects.toMatchObject({ code: "E_CHANGED" });
-  const locked = site.in((spec, world) =>
+  const locked = site.inWorld((spec, world) =>
     whileLocked(spec, world, "another run", () => monitor.perform("trust", "apply", digest, "ann")),
   );
   await expect(locked).rejects.toMatchObject({ code: "E_LOCKED", message: expect.stringContaining("another run") });
-  expect(Object.keys(await site.pids())).toHaveLength(2);
+  expect(Object.keys(site.pids())).toHaveLength(2);
 });
 
 test("applies the plan that it has shown, and reports the recovery", async () => {
   const dead = state().members.find(({ role }) => role === "silent")?.name;
   expect(await perform("apply")).toMatchObject({ outcome: "done", current: [] });
-  expect(Object.keys(await site.pids())).toHaveLength(3);
+  expect(Object.keys(site.pids())).toHaveLength(3);
   await eventually(() => receiver.about("member-down")).toContain(`resolved ${dead}`);
 });
 
@@ -156,7 +156,7 @@ test("catches up a backup that was missed, and applies retention", async () => {
 test("archives changes when the file asks for it", async () => {
   edit(/backup: .*/, "backup: { archive: true }");
   await eventually(() => scheduled()[0]).toMatchObject({ command: "quorate archive (serve: schedule)" });
-  const { header } = await site.in(async ({ members }, { cluster }) =>
+  const { header } = await site.inWorld(async ({ members }, { cluster }) =>
     (await cluster.member(members[0]!.client.url).keys()).kv.put("key", "value"),
   );
   await eventually(() => state().archive).toMatchObject({ running: true, revision: String(header?.revision) });

@@ -7,11 +7,11 @@ import { metricsText } from "../../src/serve/monitor/metrics/text.ts";
 import { open } from "../../src/index.ts";
 import { whileLocked } from "../../src/jobs/run/locking.ts";
 import { openWorld } from "../../src/world/open.ts";
-import { DatabaseCluster } from "../maintenance/database-cluster.ts";
 import { startReceiver, type Receiver } from "./receiver.ts";
 import { eventually, startMonitor, type Started } from "./started.ts";
+import { LocalCluster } from "../harness/local/cluster.ts";
 
-const cluster = new DatabaseCluster("3.5.30");
+const cluster = new LocalCluster("3.5.30");
 const file = join(cluster.folder, "cluster.yaml");
 const records = join(cluster.folder, ".quorate/trial");
 let receiver: Receiver;

@@ -10,7 +10,7 @@ import { quorate } from "../cli/memory-terminal.ts";
 import { TrustSite } from "../trust/site.ts";
 
 let site: TrustSite;
-afterEach(() => site.remove());
+afterEach(() => site.leave());
 
 it("git takes nothing that a cluster's runs and backups have written", async () => {
   site = await TrustSite.of("3.5.30");

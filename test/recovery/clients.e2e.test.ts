@@ -5,12 +5,12 @@ import { openClient } from "../etcd-client/client.ts";
 import { until } from "../support/until.ts";
 import { harm } from "../harness/harms.ts";
 import { clientOptions } from "../workload/child.ts";
-import { BrokenCluster } from "./broken-cluster.ts";
 import { needClients, startApiServer, startPatroni } from "./real-clients.ts";
+import { LocalCluster } from "../harness/local/cluster.ts";
 
 needClients();
-const cluster = new BrokenCluster("3.5.30");
-beforeAll(() => cluster.startWithoutAuth());
+const cluster = new LocalCluster("3.5.30", { hasAuth: false });
+beforeAll(() => cluster.start());
 afterAll(() => cluster.leave());
 
 const maps = "/api/v1/namespaces/default/configmaps";

@@ -2,9 +2,11 @@ import { afterAll, beforeAll, expect, test } from "vitest";
 import { said } from "../support/ended.ts";
 import { explores } from "../support/matrix.ts";
 import { harm } from "../harness/harms.ts";
-import { BrokenCluster, recover } from "./broken-cluster.ts";
+import { recover } from "./local-recovery.ts";
+import { LocalCluster } from "../harness/local/cluster.ts";
+import { contentOf, fill } from "../harness/local/data.ts";
 
-const cluster = new BrokenCluster("3.5.30");
+const cluster = new LocalCluster("3.5.30");
 beforeAll(() => cluster.start());
 afterAll(() => cluster.leave());
 
@@ -18,8 +20,8 @@ async function remaining(): Promise<string> {
 }
 
 test("a recovery that is killed after each of its steps ends with all data, and `up` is refused until then", async () => {
-  await cluster.fill(16, 2);
-  const before = await cluster.content();
+  await fill(cluster, 16, 2);
+  const before = await contentOf(cluster);
   await cluster.kill("etcd-1", "etcd-2");
   await harm(cluster, "data removed", ["etcd-1"]);
   await harm(cluster, "database overwritten", ["etcd-2"]);
@@ -33,7 +35,7 @@ test("a recovery that is killed after each of its steps ends with all data, and 
     expect([0, 255], said(ended)).toContain(ended.code);
   }
   expect(seen.size).toBeGreaterThan(22 / stride);
-  expect(await cluster.content()).toEqual(before);
+  expect(await contentOf(cluster)).toEqual(before);
   await cluster.must("plan");
   await cluster.must("hash-check");
 }, 1_200_000);

@@ -7,11 +7,11 @@ import { afterAll, beforeAll, beforeEach, expect, test, vi } from "vitest";
 import { QuorateError } from "../../src/base/errors/errors.ts";
 import { startScratchEtcd } from "../../src/data/backup/scratch-etcd.ts";
 import { open } from "../../src/index.ts";
-import { DatabaseCluster } from "../maintenance/database-cluster.ts";
+import { LocalCluster } from "../harness/local/cluster.ts";
 
 vi.mock("../../src/data/backup/scratch-etcd.ts", { spy: true });
 
-const cluster = new DatabaseCluster("3.5.30");
+const cluster = new LocalCluster("3.5.30");
 const opened = () => open(join(cluster.folder, "cluster.yaml"));
 const valueNow = async () => (await cluster.etcdctl("get", "key", "--print-value-only")).trim();
 

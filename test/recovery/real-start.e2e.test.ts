@@ -14,12 +14,13 @@ import { returnData } from "../../src/engine/steps/return-data.ts";
 import { open, QuorateError } from "../../src/index.ts";
 import type { JobEvent } from "../../src/jobs/events.ts";
 import { harm } from "../harness/harms.ts";
-import { BrokenCluster } from "./broken-cluster.ts";
+import { LocalCluster } from "../harness/local/cluster.ts";
+import { diagnosisOf } from "./local-recovery.ts";
 
 vi.mock("../../src/data/backup/scratch-etcd.ts", { spy: true });
 vi.mock("../../src/data/backup/throw-away.ts", { spy: true });
 
-const cluster = new BrokenCluster("3.5.30");
+const cluster = new LocalCluster("3.5.30");
 const all = ["etcd-0", "etcd-1", "etcd-2"];
 const opened = () => open(join(cluster.folder, "cluster.yaml"));
 const valueOf = async (key: string) => (await cluster.etcdctlAt("etcd-0", "get", key, "--print-value-only")).trim();
@@ -64,7 +65,7 @@ test("a survivor whose new data does not start gets its old data back, and needs
   await expect(recovering).rejects.toMatchObject({ result: { outcome: "failed", undone: true } });
   expect([statSync(databaseOf("etcd-0")).ino, undoneOn("etcd-0").length]).toEqual([old, 1]);
   expect(readFileSync(join(dirname(cluster.dataOf("etcd-0")), "run"), "utf8")).toContain("initial-corrupt-check=true");
-  expect((await cluster.diagnosis()).summary).not.toContain("unfinished");
+  expect((await diagnosisOf(cluster)).summary).not.toContain("unfinished");
   await (await opened()).recover({ name: "trial" });
   expect([await valueOf("key"), vi.mocked(runUntil).mock.calls.length]).toEqual(["saved", 0]);
 });

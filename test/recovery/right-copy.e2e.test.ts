@@ -7,14 +7,16 @@ import { said } from "../support/ended.ts";
 import { compare, op } from "../etcd-client/client.ts";
 import { onVersion } from "../support/matrix.ts";
 import { harm } from "../harness/harms.ts";
-import { BrokenCluster, recover } from "./broken-cluster.ts";
+import { diagnosisOf, recover } from "./local-recovery.ts";
+import { LocalCluster } from "../harness/local/cluster.ts";
+import { replaceValue, contentOf } from "../harness/local/data.ts";
 
 const all = ["etcd-0", "etcd-1", "etcd-2"];
-let cluster: BrokenCluster;
+let cluster: LocalCluster;
 afterEach(() => cluster.leave());
 
 async function start(version: string, settings: Record<string, string> = {}): Promise<void> {
-  cluster = new BrokenCluster(version);
+  cluster = new LocalCluster(version);
   await cluster.start(settings);
 }
 
@@ -45,7 +47,7 @@ test("a wrong value is not copied to a new member, and a copy of it does not out
   await cluster.stopMember("etcd-2");
   await putKeys(30);
   for (const name of ["etcd-0", "etcd-1"]) await cluster.stopMember(name);
-  expect(cluster.damage("etcd-0", "the-right-amount", "the-wrong-amount")).toBeGreaterThan(0);
+  expect(replaceValue(cluster, "etcd-0", "the-right-amount", "the-wrong-amount")).toBeGreaterThan(0);
   await cluster.boot("etcd-0", "etcd-1");
   await cluster.etcdctlAt("etcd-0", "get", "ledger");
   if ((await cluster.nameOf("leader")) !== "etcd-0") await cluster.makeLeader("etcd-0");
@@ -85,7 +87,7 @@ test.each(onVersion("3.5.30"))("a replay on etcd %s does not apply a transaction
 test("a member that only lacks the last revision is rebuilt", async () => {
   await start("3.5.30");
   await sendRefusedTransaction();
-  expect(await cluster.diagnosis()).toMatchObject({ case: "damaged-member", members: ["etcd-0"] });
+  expect(await diagnosisOf(cluster)).toMatchObject({ case: "damaged-member", members: ["etcd-0"] });
   await cluster.must("recover", "--yes");
   await cluster.must("hash-check");
 });
@@ -103,10 +105,10 @@ test("the names of snapshots show that a cut WAL lacks writes", async () => {
   const { diagnosis } = await cluster.json<{ diagnosis: Diagnosis }>("doctor", "--data-dir", cluster.dataOf("etcd-0"));
   expect(JSON.stringify(diagnosis)).not.toContain("every write since the cluster began");
   expect(diagnosis.findings[0]?.loses).toContain("a snapshot's name shows");
-  const { choice } = await cluster.diagnosis();
+  const { choice } = await diagnosisOf(cluster);
   expect(Number(choice?.named) - Number(choice?.keep)).toBeGreaterThanOrEqual(30);
   await cluster.must(...recover);
-  expect(await cluster.content()).toHaveLength(20);
+  expect(await contentOf(cluster)).toHaveLength(20);
 });
 
 test("the keys on a lost page of the only database come from a WAL that does not begin with the cluster", async () => {
@@ -134,7 +136,7 @@ test("the keys on a lost page of the only database come from a WAL that does not
   expect(await text(...exporting)).toMatch(/^exit 1 .*--skip-hash-check/);
   const exported = await cluster.must(...exporting, "--skip-hash-check");
   expect(exported.stdout).toContain("key-200");
-  const [gap] = (await cluster.diagnosis()).choice?.mending?.gaps ?? [];
+  const [gap] = (await diagnosisOf(cluster)).choice?.mending?.gaps ?? [];
   expect(Number(gap?.before) - Number(gap?.after)).toBeGreaterThan(10);
   expect(await text("doctor", "--sample", "0.5")).toContain("`quorate recover");
   expect(await text("doctor", "--sample", "0.5", "--fix", "--dry-run")).toContain("Repair: recover the cluster");

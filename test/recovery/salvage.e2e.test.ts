@@ -9,30 +9,32 @@ import { AlarmType, compare, op } from "../etcd-client/client.ts";
 import { testedVersions } from "../support/etcd-binaries.ts";
 import { onVersion } from "../support/matrix.ts";
 import { harm } from "../harness/harms.ts";
-import { BrokenCluster } from "./broken-cluster.ts";
+import { LocalCluster } from "../harness/local/cluster.ts";
+import { replaceValue, contentOf } from "../harness/local/data.ts";
+import { diagnosisOf } from "./local-recovery.ts";
 
 const recover = ["recover", "--yes", "--name", "trial"];
 const all = ["etcd-0", "etcd-1", "etcd-2"];
 
-const clusters: BrokenCluster[] = [];
+const clusters: LocalCluster[] = [];
 afterAll(() => Promise.all(clusters.map((cluster) => cluster.leave())));
 
-async function started(version: string, settings: Record<string, string> = {}): Promise<BrokenCluster> {
-  const cluster = new BrokenCluster(version);
+async function started(version: string, settings: Record<string, string> = {}): Promise<LocalCluster> {
+  const cluster = new LocalCluster(version);
   clusters.push(cluster);
   await cluster.start(settings);
   return cluster;
 }
 
-const snapOf = (cluster: BrokenCluster, name: string, file = "db"): string =>
+const snapOf = (cluster: LocalCluster, name: string, file = "db"): string =>
   join(cluster.dataOf(name), "member", "snap", file);
 
-const putKeys = (cluster: BrokenCluster, prefix: string, count: number): Promise<void> =>
+const putKeys = (cluster: LocalCluster, prefix: string, count: number): Promise<void> =>
   cluster.withClient(async ({ kv }) => {
     for (let index = 0; index < count; index += 1) await kv.put(`${prefix}${index}`, "value");
   });
 
-function spoilLog(cluster: BrokenCluster, name: string, text: string): void {
+function spoilLog(cluster: LocalCluster, name: string, text: string): void {
   const folder = join(cluster.dataOf(name), "member", "wal");
   const path = join(folder, readdirSync(folder).find((file) => file.endsWith(".wal")) ?? "");
   const bytes = readFileSync(path).subarray(0, 1 << 20);
@@ -40,12 +42,12 @@ function spoilLog(cluster: BrokenCluster, name: string, text: string): void {
   writeFileSync(path, bytes);
 }
 
-async function header(cluster: BrokenCluster): Promise<Record<"revision" | "raft_term" | "cluster_id", number>> {
+async function header(cluster: LocalCluster): Promise<Record<"revision" | "raft_term" | "cluster_id", number>> {
   return JSON.parse(await cluster.etcdctl("get", "none", "-w", "json")).header;
 }
 
 /** The database of a stopped member, which is then started again. */
-async function keepDatabase(cluster: BrokenCluster, name: string): Promise<string> {
+async function keepDatabase(cluster: LocalCluster, name: string): Promise<string> {
   const kept = join(cluster.folder, `${name}.db`);
   await cluster.stopMember(name);
   copyFileSync(snapOf(cluster, name), kept);
@@ -58,18 +60,18 @@ test.concurrent("a promoted member counts as a voter, although the database of 3
   await cluster.must("rebuild", "etcd-0", "--force", "--yes");
   await cluster.stopMember("etcd-2");
   await putKeys(cluster, "acknowledged", 3);
-  const before = await cluster.content();
+  const before = await contentOf(cluster);
   await cluster.kill("etcd-0", "etcd-1");
   await harm(cluster, "data removed", ["etcd-1"]);
-  expect(await cluster.diagnosis()).toMatchObject({ case: "stopped", members: ["etcd-0", "etcd-2"] });
+  expect(await diagnosisOf(cluster)).toMatchObject({ case: "stopped", members: ["etcd-0", "etcd-2"] });
   await cluster.must("recover", "--yes");
-  expect(await cluster.content()).toEqual(before);
+  expect(await contentOf(cluster)).toEqual(before);
 });
 
 test.concurrent("data in an unknown format is given up only on request", async () => {
   const cluster = await started("3.5.30");
   await putKeys(cluster, "key", 3);
-  const before = await cluster.content();
+  const before = await contentOf(cluster);
   for (const name of all) await cluster.stopMember(name);
   const bytes = readFileSync(snapOf(cluster, "etcd-2"));
   for (const meta of [bytes.subarray(0), bytes.subarray(4096)]) {
@@ -82,7 +84,7 @@ test.concurrent("data in an unknown format is given up only on request", async (
   expect([refused.code, said(refused)]).toEqual([1, expect.stringMatching(/E_DATA_FORMAT[^]*--replace-data etcd-2/)]);
   expect(readFileSync(snapOf(cluster, "etcd-2")).equals(bytes)).toBe(true);
   await cluster.must(...recover, "--replace-data", "etcd-2");
-  expect(await cluster.content()).toEqual(before);
+  expect(await contentOf(cluster)).toEqual(before);
   await cluster.must("hash-check");
 });
 
@@ -93,7 +95,7 @@ describe.concurrent.each(onVersion("3.7.3"))("with etcd %s", (version) => {
     await putKeys(cluster, "key", 108);
     const lease = (await cluster.etcdctl("lease", "grant", "900")).split(" ")[1] ?? "";
     await cluster.etcdctl("put", "leased", "value", "--lease", lease);
-    const before = await cluster.content();
+    const before = await contentOf(cluster);
     const { revision, raft_term: term, cluster_id: id } = await header(cluster);
     for (const name of all) await cluster.stopMember(name);
 
@@ -104,14 +106,14 @@ describe.concurrent.each(onVersion("3.7.3"))("with etcd %s", (version) => {
     const pending = snapOf(cluster, "etcd-0", `${newest?.slice(17)}.db`);
     copyFileSync(snapOf(cluster, "etcd-0"), pending);
     copyFileSync(older, snapOf(cluster, "etcd-0"));
-    const sound = await cluster.diagnosis();
+    const sound = await diagnosisOf(cluster);
     expect([sound.case, sound.survivors[0]?.damage]).toEqual(["stopped", undefined]);
 
     rmSync(pending);
     for (const name of all) spoilLog(cluster, name, "key50");
     const { stdout } = await cluster.must(...recover);
     expect(stdout).toContain("Continuing from etcd-1");
-    expect(await cluster.content()).toEqual(before);
+    expect(await contentOf(cluster)).toEqual(before);
     expect(await cluster.etcdctl("lease", "timetolive", lease, "--keys")).toContain("leased");
     const after = await header(cluster);
     expect(after.cluster_id).toBe(id);
@@ -123,9 +125,9 @@ describe.concurrent.each(onVersion("3.7.3"))("with etcd %s", (version) => {
   test.concurrent.each(["older", "missing"])(
     "the log is applied before the bump, under NOSPACE and with users, when the database is %s",
     async (fate) => {
-      const cluster = new BrokenCluster(version);
+      const cluster = new LocalCluster(version, { hasAuth: false });
       clusters.push(cluster);
-      await cluster.startWithoutAuth();
+      await cluster.start();
       const older = await keepDatabase(cluster, "etcd-0");
       await cluster.etcdctl("user", "add", "root:secret");
       await cluster.etcdctl("user", "grant-role", "root", "root");
@@ -139,14 +141,14 @@ describe.concurrent.each(onVersion("3.7.3"))("with etcd %s", (version) => {
         await kv.compact(last?.revision ?? 0n, { physical: true });
         await maintenance.activateAlarm(first?.memberId ?? 0n, AlarmType.NOSPACE);
       });
-      const before = await cluster.content();
+      const before = await contentOf(cluster);
       const { revision } = await header(cluster);
       for (const name of all) await cluster.stopMember(name);
       await harm(cluster, "data removed", ["etcd-1", "etcd-2"]);
       if (fate === "older") copyFileSync(older, snapOf(cluster, "etcd-0"));
       else rmSync(snapOf(cluster, "etcd-0"));
       await cluster.must(...recover, "--bump-revision", "1");
-      expect(await cluster.content()).toEqual(before);
+      expect(await contentOf(cluster)).toEqual(before);
       expect((await header(cluster)).revision).toBeGreaterThan(revision);
       expect(await cluster.etcdctl("user", "get", "root")).toContain("Roles: root");
       await expect(cluster.etcdctl("get", "guarded", "--user", "root:wrong")).rejects.toThrow(/authentication failed/);
@@ -196,14 +198,14 @@ test.concurrent("the plan names the writes that are only in data that it moves a
 
   // The pages are in order, but etcd cannot parse this version of the cluster.
   const sound = readFileSync(snapOf(cluster, "etcd-0"));
-  cluster.damage("etcd-0", "3.5.0", "3.5.x");
+  replaceValue(cluster, "etcd-0", "3.5.0", "3.5.x");
   const spoiled = readFileSync(snapOf(cluster, "etcd-0"));
   expect(said(await cluster.quorate(...recover))).toContain("E_SCRATCH_ETCD");
   expect(readFileSync(snapOf(cluster, "etcd-0")).equals(spoiled)).toBe(true);
   expect(readdirSync(join(cluster.dataOf("etcd-0"), ".."))).not.toContainEqual(expect.stringContaining("aside"));
-  expect((await cluster.diagnosis()).summary).not.toContain("unfinished");
+  expect((await diagnosisOf(cluster)).summary).not.toContain("unfinished");
 
   writeFileSync(snapOf(cluster, "etcd-0"), sound);
   await cluster.must(...recover);
-  expect(await cluster.content()).toHaveLength(2);
+  expect(await contentOf(cluster)).toHaveLength(2);
 });

@@ -1,24 +1,14 @@
 /** etcd 3.4 adds no member while a voter is down, so the second damaged member must not keep the first from joining. */
-import { readFileSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
 import { said } from "../support/ended.ts";
-import { freePorts } from "../support/free-ports.ts";
 import { harm } from "../harness/harms.ts";
-import { BrokenCluster } from "./broken-cluster.ts";
+import { LocalCluster } from "../harness/local/cluster.ts";
 
-const cluster = new BrokenCluster("3.4.23");
+const cluster = new LocalCluster("3.4.23", { members: ["etcd-0", "etcd-1", "etcd-2", "etcd-3", "etcd-4"] });
 afterAll(() => cluster.leave());
 
 test("one recover rebuilds two members of five", async () => {
-  await cluster.init(cluster.version);
-  const file = join(cluster.folder, "cluster.yaml");
-  const ports = await freePorts(4);
-  const more = [0, 1].map(
-    (at) => `  etcd-${at + 3}: { client: { port: ${ports[at]} }, peer: { port: ${ports[at + 2]} } }\n`,
-  );
-  writeFileSync(file, readFileSync(file, "utf8").replace(/^ {2}etcd-2: .*\n/m, `$&${more.join("")}`));
-  await cluster.must("up", "--yes");
+  await cluster.start();
   await cluster.etcdctl("put", "/key", "kept");
   await harm(cluster, "database overwritten", ["etcd-1", "etcd-3"]);
 

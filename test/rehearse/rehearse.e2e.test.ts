@@ -6,9 +6,9 @@ import { afterAll, beforeAll, expect, test } from "vitest";
 import { op } from "../../src/adapters/etcd/keys/txn.ts";
 import { open } from "../../src/index.ts";
 import { said } from "../support/ended.ts";
-import { DatabaseCluster } from "../maintenance/database-cluster.ts";
+import { LocalCluster } from "../harness/local/cluster.ts";
 
-const cluster = new DatabaseCluster("3.6.16");
+const cluster = new LocalCluster("3.6.16");
 const opened = () => open(join(cluster.folder, "cluster.yaml"));
 
 beforeAll(() => cluster.start());

@@ -9,15 +9,15 @@ import { afterAll, beforeAll, expect, it } from "vitest";
 import type { History } from "../../src/jobs/drill/history.ts";
 import { judge } from "../../src/jobs/drill/oracle/judge.ts";
 import { said, type Ended } from "../support/ended.ts";
-import { BrokenCluster } from "../recovery/broken-cluster.ts";
 import { etcdFolder } from "../support/etcd-binaries.ts";
 import { freePorts } from "../support/free-ports.ts";
 import { quickMain } from "./bundle-release.ts";
 import { lostKeys } from "./json-keys.ts";
 import { buildLastRelease, checkout, importBuilt, releases } from "./releases.ts";
+import { LocalCluster } from "../harness/local/cluster.ts";
 
 const { folder } = releases.at(-1)!;
-const cluster = new BrokenCluster("3.5.30");
+const cluster = new LocalCluster("3.5.30");
 const at = (path: string): string => join(cluster.folder, path);
 const read = (path: string): string => readFileSync(at(path), "utf8");
 const pids = (): string[] => [0, 1, 2].map((index) => read(`.quorate/trial/members/etcd-${index}/state/etcd.pid`));

@@ -1,7 +1,7 @@
 /** Runs a build on the operator's machine of a lab, with a workspace as its directory and home. */
 import { copyFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import type { Ended } from "../lab/execute.ts";
+import type { Ended } from "../support/ended.ts";
 import type { Place } from "../harness/drivers/containers.ts";
 import { clients } from "../recovery/real-clients.ts";
 import { checkout } from "./releases.ts";

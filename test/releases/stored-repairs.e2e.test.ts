@@ -5,7 +5,7 @@ import type { History } from "../../src/jobs/drill/history.ts";
 import { judge } from "../../src/jobs/drill/oracle/judge.ts";
 import { healthLines } from "../cli/quorate.ts";
 import { said, type Ended } from "../support/ended.ts";
-import { recover } from "../recovery/broken-cluster.ts";
+import { recover } from "../recovery/local-recovery.ts";
 import type { Opened } from "./opened.ts";
 import { isFrom } from "./releases.ts";
 import { servedState } from "./served-state.ts";

@@ -9,9 +9,9 @@ import { setTimeout as pause } from "node:timers/promises";
 import type { Ended } from "../support/ended.ts";
 import { etcdFolder } from "../support/etcd-binaries.ts";
 import { plainOutput } from "../support/plain-output.ts";
-import { until } from "../support/until.ts";
 import { isProgram, type Part } from "./archive.ts";
 import { checkout, type Release } from "./releases.ts";
+import { argumentsOf, endProcesses, pidsWhere } from "../support/processes.ts";
 
 export const version = "3.5.30";
 
@@ -143,11 +143,9 @@ export class Workspace {
 
   /** The process IDs of the members whose data is in this directory, by name. */
   running(): Map<string, number> {
-    const found = readdirSync("/proc").flatMap((pid) => {
-      const argv = /^\d+$/.test(pid) ? argvOf(pid) : [];
-      if (!argv.some((word) => word.startsWith(`--data-dir=${this.folder}/`))) return [];
-      const name = argv.find((word) => word.startsWith("--name="))?.slice("--name=".length);
-      return [[name ?? pid, Number(pid)] as const];
+    const found = pidsWhere((word) => word.startsWith(`--data-dir=${this.folder}/`)).map((pid) => {
+      const name = argumentsOf(pid).find((word) => word.startsWith("--name="));
+      return [name?.slice("--name=".length) ?? String(pid), pid] as const;
     });
     return new Map(found);
   }
@@ -155,8 +153,7 @@ export class Workspace {
   /** Ends these members with SIGKILL; without a name, all. */
   async kill(...names: readonly string[]): Promise<void> {
     const chosen = [...this.running()].filter(([name]) => names.length === 0 || names.includes(name));
-    for (const [, pid] of chosen) process.kill(pid, "SIGKILL");
-    await until(() => chosen.every(([, pid]) => argvOf(String(pid)).length === 0));
+    await endProcesses(chosen.map(([, pid]) => pid));
   }
 
   /** Ends all members, and leaves an empty directory. */
@@ -195,12 +192,4 @@ export function fillProgram(path: string): void {
   // The manifest of an installed program names its time.
   const time = new RegExp(`(\\S+) ${basename(path)}$`, "m").exec(readFileSync(manifest, "utf8"))![1];
   execFileSync("touch", [`--date=@${time}`, path]);
-}
-
-function argvOf(pid: string): string[] {
-  try {
-    return readFileSync(`/proc/${pid}/cmdline`, "utf8").split("\0").filter(Boolean);
-  } catch {
-    return [];
-  }
 }

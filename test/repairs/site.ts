@@ -1,8 +1,8 @@
 /** What a case needs of the place where it runs. All places share the build, the faults and the judge. */
-import type { Ended } from "../lab/execute.ts";
 import type { WithEtcdctl, WithFiles } from "../harness/place.ts";
 import type { RepairCase } from "./case.ts";
 import type { Bootstrap, Layout } from "./settings.ts";
+import type { Timed } from "../lab/execute.ts";
 
 /** A lab runs one case at a time, and is used for many. */
 export interface RepairLab {
@@ -23,7 +23,7 @@ export interface Shell {
   /** @returns `--ssh` for every host. Only an operator who has seen one host so far has that answer. */
   everyHost?(): readonly string[];
   /** Runs quorate with exactly these arguments, without a terminal, and with lines that are not wrapped. */
-  quorate(args: readonly string[], env: Readonly<Record<string, string>>, timeoutMs: number): Promise<Ended>;
+  quorate(args: readonly string[], env: Readonly<Record<string, string>>, timeoutMs: number): Promise<Timed>;
 }
 
 /**

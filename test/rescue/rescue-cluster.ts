@@ -1,66 +1,51 @@
 /** Three local members that quorate has built, with the keys that were written to them. */
 import { execFile } from "node:child_process";
-import { copyFileSync, existsSync, readFileSync, writeFileSync } from "node:fs";
+import { copyFileSync, existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { promisify } from "node:util";
-import { LocalOperator } from "../cli/quorate.ts";
-import { said, type Ended } from "../support/ended.ts";
+import type { Ended } from "../support/ended.ts";
 import { openClient, type EtcdClient } from "../etcd-client/client.ts";
 import { etcdFolder } from "../support/etcd-binaries.ts";
-import { freePorts } from "../support/free-ports.ts";
 import { until } from "../support/until.ts";
 import { clientOptions } from "../workload/child.ts";
 import type { RescueCase } from "./cases.ts";
 import type { MemberFiles } from "../harness/damage.ts";
+import { LocalCluster } from "../harness/local/cluster.ts";
+import { etcdField, membersField } from "../harness/local/file.ts";
+import { endProcesses } from "../support/processes.ts";
 
 const run = promisify(execFile);
 
 export const login = "root:rescue";
 
-export class RescueCluster extends LocalOperator {
+export class RescueCluster extends LocalCluster {
   /** One "KEY VALUE" for each key whose write was acknowledged. */
   readonly written: string[] = [];
-  /** The commands of quorate so far, with their output. */
-  readonly transcript: string[] = [];
   readonly binaries: string;
   readonly #case: RescueCase;
-  #ports: readonly number[] = [];
   #files: { readonly ca: string; readonly cert: string; readonly key: string } | undefined;
   #client: EtcdClient | undefined;
 
   constructor(one: RescueCase) {
-    super();
+    super(one.version, { members: ["m0", "m1", "m2"], hasAuth: false });
     this.#case = one;
     this.binaries = etcdFolder(one.version);
   }
 
   override async quorate(...args: readonly string[]): Promise<Ended> {
     await this.#disconnect();
-    const ended = await super.quorate(...args);
-    this.transcript.push(`$ quorate ${args.join(" ")}\n${said(ended)}`);
-    return ended;
+    return super.quorate(...args);
   }
 
   /** Makes the cluster one of so many members. */
   async up(members: number): Promise<void> {
     const { version, snapshotCount, hasV2 } = this.#case;
-    if (this.#ports.length === 0) this.#ports = await freePorts(6);
-    const file = {
-      name: "trial",
-      hosts: "local",
-      "allow-single": true,
-      etcd: { version, settings: { "snapshot-count": snapshotCount, ...(hasV2 && { "enable-v2": true }) } },
-      members: Object.fromEntries(
-        this.#ports
-          .slice(0, members)
-          .map((port, index) => [`m${index}`, { client: { port }, peer: { port: this.#ports[index + 3] } }]),
-      ),
-      release: { sources: ["given"], from: this.binaries },
-    };
-    writeFileSync(join(this.folder, "cluster.yaml"), JSON.stringify(file, undefined, 2));
+    const settings = { "snapshot-count": String(snapshotCount), ...(hasV2 && { "enable-v2": "true" }) };
+    if (!existsSync(this.file)) await this.prepare(etcdField(version, settings));
+    this.writeFile(membersField(this.names.slice(0, members).map((name) => [name, this.portsOf(name)])));
     await this.must("up", "--yes");
-    this.#files ??= clientOptions((await this.must("export", "etcdctl")).stdout).files;
+    this.#files ??= clientOptions(await this.etcdctlVariables()).files;
   }
 
   /** A client of a running member. */
@@ -95,16 +80,17 @@ export class RescueCluster extends LocalOperator {
     return { key: `/kept/${number}`, value: `value-${number}-${"x".repeat(number % 50)}` };
   }
 
-  async etcdctl(...args: readonly string[]): Promise<void> {
-    await run(join(this.binaries, "etcdctl"), [...this.#flags(this.#url()), ...args]);
+  /** Asks a member that runs. */
+  override async etcdctl(...args: readonly string[]): Promise<string> {
+    return (await run(join(this.binaries, "etcdctl"), [...this.#flags(this.#url()), ...args])).stdout;
   }
 
   /** The keys of each member, as etcdctl reads them. */
   keysOfMembers(): Promise<string[][]> {
     const script = join(import.meta.dirname, "read-keys.sh");
     return Promise.all(
-      [0, 1, 2].map(async (index) => {
-        const { stdout } = await run(script, [this.binaries, ...this.#flags(this.#url(index))]);
+      this.names.map(async (name) => {
+        const { stdout } = await run(script, [this.binaries, ...this.#flags(this.#url(name))]);
         return stdout.split("\n").filter((line) => line !== "");
       }),
     );
@@ -118,33 +104,20 @@ export class RescueCluster extends LocalOperator {
     return [`--cacert=${this.#files?.ca}`, `--cert=${this.#files?.cert}`, `--key=${this.#files?.key}`];
   }
 
-  #url(index = [0, 1, 2].find((one) => this.#pidOf(one) !== undefined) ?? 0): string {
-    return `https://127.0.0.1:${this.#ports[index]}`;
-  }
-
-  #home(index: number): string {
-    return join(this.folder, ".quorate", "trial", "members", `m${index}`);
-  }
-
-  /** @returns undefined when the member does not run */
-  #pidOf(index: number): number | undefined {
-    try {
-      const pid = Number.parseInt(readFileSync(join(this.#home(index), "state", "etcd.pid"), "utf8"), 10);
-      return readFileSync(`/proc/${pid}/cmdline`, "utf8").includes(this.#home(index)) ? pid : undefined;
-    } catch {
-      return undefined;
-    }
+  #url(member = this.names.find((name) => this.pidOf(name) !== undefined) ?? "m0"): string {
+    return `https://127.0.0.1:${this.portsOf(member).client}`;
   }
 
   filesOf(index: number): MemberFiles {
-    return { member: join(this.#home(index), "data", "member"), olderDatabase: join(this.folder, `older-${index}.db`) };
+    return { member: join(this.dataOf(`m${index}`), "member"), olderDatabase: this.at(`older-${index}.db`) };
   }
 
   /** The members as by-hand.sh takes them. */
   get forScript(): string[] {
-    return [0, 1, 2].map((index) =>
-      [`m${index}`, join(this.#home(index), "data"), this.#ports[index], this.#url(index + 3)].join(","),
-    );
+    return this.names.map((name) => {
+      const { client, peer } = this.portsOf(name);
+      return [name, this.dataOf(name), client, `https://127.0.0.1:${peer}`].join(",");
+    });
   }
 
   /** Copies each database while its member is paused, which gives what a crash at that moment would leave. */
@@ -152,7 +125,7 @@ export class RescueCluster extends LocalOperator {
     // etcd commits its database every 100 ms; the copy is valid without the last writes too.
     await sleep(150);
     for (const index of [0, 1, 2]) {
-      const pid = this.#pidOf(index);
+      const pid = this.pidOf(`m${index}`);
       if (pid === undefined) throw new Error(`m${index} does not run`);
       const { member, olderDatabase } = this.filesOf(index);
       process.kill(pid, "SIGSTOP");
@@ -164,8 +137,10 @@ export class RescueCluster extends LocalOperator {
   /** Ends those of these members that run. */
   async end(indexes: readonly number[], signal: NodeJS.Signals): Promise<void> {
     await this.#disconnect();
-    for (const pid of indexes.flatMap((index) => this.#pidOf(index) ?? [])) process.kill(pid, signal);
-    await until(() => indexes.every((index) => this.#pidOf(index) === undefined));
+    await endProcesses(
+      indexes.flatMap((index) => this.pidOf(`m${index}`) ?? []),
+      signal,
+    );
   }
 
   async #disconnect(): Promise<void> {

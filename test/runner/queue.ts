@@ -7,7 +7,7 @@ import { chmodSync, linkSync, mkdirSync, readdirSync, readFileSync, rmSync, writ
 import { availableParallelism } from "node:os";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import { startOf } from "../lab/process.ts";
+import { startOf } from "../support/processes.ts";
 
 export interface Ticket {
   readonly name: string;

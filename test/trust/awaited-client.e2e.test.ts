@@ -9,7 +9,7 @@ import { reachedWith } from "./etcdctl.ts";
 import { TrustSite } from "./site.ts";
 
 let site: TrustSite;
-afterEach(() => site.remove());
+afterEach(() => site.leave());
 
 const run = (line: string): Promise<Said> =>
   quorate([...line.split(" "), "--yes"], { cwd: site.folder, env: { PATH: process.env["PATH"] ?? "" } });

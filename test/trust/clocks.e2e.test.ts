@@ -21,7 +21,7 @@ beforeAll(async () => {
   await issueClient(spec, "app");
 });
 afterEach(() => vi.restoreAllMocks());
-afterAll(() => site.remove());
+afterAll(() => site.leave());
 
 function runAhead(aheadMs: number, line: string): Promise<Said> {
   vi.spyOn(Date, "now").mockImplementation(() => realNow() + aheadMs);

@@ -16,9 +16,8 @@ let endpoints: string[];
 const read = (name: string): string => readFileSync(cluster.at(name), "utf8");
 
 beforeEach(async () => {
-  cluster = new HandedCluster();
-  await cluster.init(version);
-  writeFileSync(cluster.at("cluster.yaml"), read("cluster.yaml").replace("name: trial", "name: etcd"));
+  cluster = new HandedCluster(version, { name: "etcd", members: ["etcd-0", "etcd-1", "etcd-2"] });
+  await cluster.prepare();
   endpoints = (await loadSpec(cluster.at("cluster.yaml"))).members.map(({ client }) => client.url);
   opensslCa(cluster.folder, "company-root", ["-days", "3650"]);
   opensslLeaf(cluster.folder, "company-root", "issuing", { ca: true, usages: "", days: "1000" });

@@ -4,31 +4,29 @@ import { execFileSync, spawn } from "node:child_process";
 import { appendFileSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { readSpecFile } from "../../src/cluster-file/load.ts";
 import { trustPaths } from "../../src/engine/observe/question.ts";
 import { pkiFolder } from "../../src/adapters/pki/files.ts";
 import { openAuthority } from "../../src/adapters/pki/open-authority.ts";
 import { servedCertificate } from "../../src/adapters/pki/served.ts";
 import { openWorld } from "../../src/world/open.ts";
-import { LocalOperator } from "../cli/quorate.ts";
 import { said } from "../support/ended.ts";
 import { quickPaces, Serving } from "../heal/serving.ts";
 import { opensslCa, opensslLeaf } from "../pki/openssl.ts";
 import { etcdFolder } from "../support/etcd-binaries.ts";
 import { freePorts } from "../support/free-ports.ts";
 import { oneOf } from "../support/matrix.ts";
+import { LocalCluster } from "../harness/local/cluster.ts";
 
 const day = 86_400_000;
 
 async function site(tls: string) {
-  const operator = new LocalOperator();
+  const operator = new LocalCluster();
   onTestFinished(() => operator.leave());
   // With supplied certificates and no key of their CA, quorate has no certificate for the user root.
   const isSupplied = tls.includes("certificates:");
-  await (isSupplied ? operator.initWithoutAuth() : operator.init());
-  const file = join(operator.folder, "cluster.yaml");
-  appendFileSync(file, `tls: ${tls}\n${isSupplied ? "auth: { enabled: false }\n" : ""}`);
-  const spec = async () => (await readSpecFile(file, { cwd: operator.folder, env: process.env })).spec;
+  await operator.prepare();
+  operator.writeFile(`tls: ${tls}`, isSupplied ? { auth: { enabled: false } } : {});
+  const spec = () => operator.spec();
   async function run(code: number, ...args: string[]) {
     const ended = await operator.quorate(...args);
     expect(ended.code, said(ended)).toBe(code);

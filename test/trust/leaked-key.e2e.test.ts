@@ -14,7 +14,7 @@ import { TrustSite } from "./site.ts";
 
 let site: TrustSite;
 let spec: Spec;
-afterEach(() => site.remove());
+afterEach(() => site.leave());
 
 const run = (line: string): Promise<Said> =>
   quorate([...line.split(" "), "--yes"], { cwd: site.folder, env: { PATH: process.env["PATH"] ?? "" } });

@@ -64,7 +64,7 @@ beforeAll(async () => {
   await succeed("up");
 });
 
-afterAll(() => site.remove());
+afterAll(() => site.leave());
 
 test.each([", peers: own", ", peer-name: trust-peer"])("a check of the name is never dropped%s", async (explicit) => {
   site.write(supplying(byHostName, explicit));
@@ -107,14 +107,14 @@ test("a direct change to a CA without its key is refused, with the three runs", 
 });
 
 test("a certificate whose fault no rule knows reaches one member, and is taken back", async () => {
-  const before = { pids: await site.pids(), certificates: await certificates() };
+  const before = { pids: site.pids(), certificates: await certificates() };
   const extensions = ["1.2.3.4 = critical, ASN1:NULL"];
   const odd = opensslLeaf(site.folder, "ca", "odd", { names, commonName: "trust-peer", extensions });
   site.write(supplying(odd, ", peers: own"));
   const { code, text } = await quorate("up", "--yes");
   expect([code, text]).toEqual([1, expect.stringContaining("E_TRUST_UNPROVEN")]);
   expect(text).toContain("undo your edit of the cluster file");
-  expect({ pids: await site.pids(), certificates: await certificates() }).toEqual(before);
+  expect({ pids: site.pids(), certificates: await certificates() }).toEqual(before);
   await expectHealthy();
 });
 
@@ -138,13 +138,13 @@ test("members that serve only on old connections are diagnosed, not restarted, a
     for (const path of await liveFiles(`${use}.pem`)) copyFileSync(byHostName.cert, path);
     for (const path of await liveFiles(`${use}-key.pem`)) copyFileSync(byHostName.key, path);
   }
-  const pids = await site.pids();
+  const pids = site.pids();
   expect((await quorate("doctor", "--json")).text).toContain("handshake-ruled-out");
   for (const words of [["restart", "m0"], ["up"]]) {
     const { code, text } = await quorate(...words, "--yes");
     expect([code, text]).toEqual([1, expect.stringContaining("run `quorate stop`, and then `quorate up`")]);
   }
-  expect(await site.pids()).toEqual(pids);
+  expect(site.pids()).toEqual(pids);
   await succeed("stop");
   await succeed("up");
   await expectHealthy();

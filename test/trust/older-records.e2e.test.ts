@@ -6,10 +6,9 @@ import { said } from "../support/ended.ts";
 import { HandedCluster } from "../export/handed-cluster.ts";
 
 test("a local cluster whose pki is from before a rotation is refused, and serves again by the advice", async () => {
-  const cluster = new HandedCluster();
+  const cluster = new HandedCluster("3.5.30", { members: ["etcd-0", "etcd-1", "etcd-2"] });
   onTestFinished(() => cluster.leave());
-  await cluster.init();
-  await cluster.must("up", "--yes");
+  await cluster.start();
   const pki = join(cluster.folder, ".quorate/trial/pki");
   cpSync(pki, cluster.at("older"), { recursive: true, verbatimSymlinks: true });
   await cluster.must("certs", "rotate-ca", "--yes");

@@ -21,7 +21,7 @@ const watchers: ChildProcess[] = [];
 
 afterEach(async () => {
   for (const watcher of watchers.splice(0)) watcher.kill();
-  await site.remove();
+  await site.leave();
 });
 
 const run = (line: string): Promise<Said> =>
@@ -59,9 +59,9 @@ async function watchAs(name: string): Promise<() => string> {
 it("gets no later value, while that of a superseded certificate goes on without a restart", async () => {
   await start();
   const [app, old, stays] = [await watchAs("app"), await watchAs("old"), await watchAs("stays")];
-  const pids = await site.pids();
+  const pids = site.pids();
   const superseding = await run("certs revoke old --reason superseded");
-  expect([superseding.code, superseding.out.includes("in force"), await site.pids()]).toEqual([0, false, pids]);
+  expect([superseding.code, superseding.out.includes("in force"), site.pids()]).toEqual([0, false, pids]);
   await deliver("meanwhile", old);
 
   expect(await run("certs revoke app")).toMatchObject({ code: 0, out: expect.stringContaining("is in force") });

@@ -22,7 +22,7 @@ const publicKeyOf = (certificate: X509Certificate): string =>
 
 describe.each(onVersion("3.7.3"))("three members of etcd %s", (version) => {
   let site: TrustSite;
-  afterEach(() => site?.remove());
+  afterEach(() => site?.leave());
 
   it.each(oneOf("host", keyPlaces))("renew their certificates in place, with keys on the %s", async (keys) => {
     site = await TrustSite.of(version, `{ validity: { leaf: 365d }, keys: ${keys} }`);
@@ -37,7 +37,7 @@ describe.each(onVersion("3.7.3"))("three members of etcd %s", (version) => {
       authority,
       clock: { ...world.clock, ...then },
     }));
-    const [pids, before] = [await site.pids(), serverOf(spec, 0)];
+    const [pids, before] = [site.pids(), serverOf(spec, 0)];
     const leaders = await leadersOf(site);
     const plan = await site.plan();
     expect(plan.stages.flatMap(({ steps }) => steps.map(({ kind }) => kind))).toEqual(Array(3).fill("renew-trust"));
@@ -56,7 +56,7 @@ describe.each(onVersion("3.7.3"))("three members of etcd %s", (version) => {
     const after = serverOf(spec, 0);
     expect(after.serialNumber).not.toBe(before.serialNumber);
     expect(publicKeyOf(after)).toBe(publicKeyOf(before));
-    expect(await site.pids()).toEqual(pids);
+    expect(site.pids()).toEqual(pids);
     expect(await leadersOf(site)).toEqual(leaders);
     expect((await site.plan()).stages).toEqual([]);
   });
@@ -65,7 +65,7 @@ describe.each(onVersion("3.7.3"))("three members of etcd %s", (version) => {
     site = await TrustSite.of(version, `{ keys: ${keys} }`);
     await site.up();
     const spec = await site.spec();
-    const pids = await site.pids();
+    const pids = site.pids();
     const renew = async (): Promise<string[]> => {
       await new Promise((resolve) => setTimeout(resolve, 1_000)); // certificates have their times in whole seconds
       const members = spec.members.map(({ name }) => name);
@@ -86,14 +86,14 @@ describe.each(onVersion("3.7.3"))("three members of etcd %s", (version) => {
     site.write(`{ keys: ${keys} }`);
     expect(await notices()).toEqual([]);
     expect(await renew()).toEqual(renewed);
-    expect(await site.pids()).toEqual(pids);
+    expect(site.pids()).toEqual(pids);
     expect(await leadersOf(site)).toHaveLength(3);
   });
 });
 
 /** The leader and the raft term that each member reports. */
 const leadersOf = (site: TrustSite): Promise<unknown[]> =>
-  site.in(async (spec, world) =>
+  site.inWorld(async (spec, world) =>
     Promise.all(
       spec.members.map(async ({ client }) => {
         const { leaderId, raftTerm } = await world.cluster.member(client.url).status(5_000);

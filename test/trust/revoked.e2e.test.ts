@@ -33,7 +33,7 @@ const [yes, refused] = [Array(3).fill("yes"), Array(3).fill("refused")];
 
 describe.each(onVersion("3.6.16"))("three members of etcd %s", (version) => {
   let site: TrustSite;
-  afterEach(() => site?.remove());
+  afterEach(() => site?.leave());
 
   it("refuse revoked certificates: the first needs a restart, later ones do not, and a change of the CA keeps them refused", async () => {
     site = await TrustSite.of(version);
@@ -56,13 +56,13 @@ describe.each(onVersion("3.6.16"))("three members of etcd %s", (version) => {
     expect([await answersTo(spec, second), await answersTo(spec, ownFiles(spec))]).toEqual([yes, yes]);
     expect((await site.plan()).stages).toEqual([]);
 
-    const pids = await site.pids();
+    const pids = site.pids();
     await revoke(spec, serialOf(readFileSync(second.cert, "utf8")), "unspecified", []);
     const secondRun = await load.during("change", () => site.up());
     expect(secondRun.stages.flatMap(({ steps }) => steps.map(({ kind }) => kind))).toEqual(Array(3).fill("put-list"));
     expect([await answersTo(spec, first), await answersTo(spec, second)]).toEqual([refused, refused]);
     expect(await answersTo(spec, third)).toEqual(yes);
-    expect(await site.pids()).toEqual(pids);
+    expect(site.pids()).toEqual(pids);
 
     // A revoked certificate of a member: the member gets new keys first, so that it stays connected.
     const server = join(spec.members[1]?.paths.certificates ?? "", spec.name, "live", "server.pem");
@@ -90,11 +90,11 @@ describe.each(onVersion("3.6.16"))("three members of etcd %s", (version) => {
     const late = await issued(spec, "fourth");
     expect(await answersTo(spec, late)).toEqual(yes);
     expect(await answersTo(spec, { ...after, ca: ownFiles(spec).ca }), "of the old CA").toEqual(refused);
-    const before = await site.pids();
+    const before = site.pids();
     await revoke(spec, "fourth", "superseded", []);
     await site.up();
     expect(await answersTo(spec, late)).toEqual(refused);
-    expect(await site.pids()).toEqual(before);
+    expect(site.pids()).toEqual(before);
 
     const verdict = await load.stop();
     console.log(`revocation on ${version}: ${verdictLine(verdict)}`);
@@ -104,14 +104,14 @@ describe.each(onVersion("3.6.16"))("three members of etcd %s", (version) => {
 
 describe("a CRL", () => {
   let site: TrustSite;
-  afterEach(() => site?.remove());
+  afterEach(() => site?.leave());
 
   it("exists from the start when `revocation` is set, and is replaced before it expires, without a restart", async () => {
     site = await TrustSite.of("3.5.30", "{ validity: { leaf: 3650d }, revocation: true }");
     await site.up();
     const spec = await site.spec();
     const client = await issued(spec, "client");
-    const pids = await site.pids();
+    const pids = site.pids();
     await revoke(spec, "client", "unspecified", []);
     await site.up();
     expect(await answersTo(spec, client)).toEqual(refused);
@@ -126,6 +126,6 @@ describe("a CRL", () => {
     expect(plan.stages.flatMap(({ steps }) => steps.map(({ kind }) => kind))).toEqual(Array(3).fill("put-list"));
     expect(readRevocations(join(spec.stateDir, "pki")).list?.number).toBe((list?.number ?? 0) + 1);
     expect(await answersTo(spec, client)).toEqual(refused);
-    expect(await site.pids()).toEqual(pids);
+    expect(site.pids()).toEqual(pids);
   });
 });

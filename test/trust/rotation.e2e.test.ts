@@ -30,7 +30,7 @@ const connectToAll = async (spec: Spec, files: Files): Promise<(string | undefin
 
 describe.each(onVersion("3.5.30"))("three members of etcd %s change to another CA", (version) => {
   let site: TrustSite;
-  afterEach(() => site?.remove());
+  afterEach(() => site?.leave());
 
   it("without a failed handshake or request, and wait until known clients have new certificates", async () => {
     site = await TrustSite.of(version);

@@ -21,7 +21,7 @@ const serialsOf = ({ members, name }: Spec): string[] =>
 
 describe.each(onVersion("3.4.23"))("three members of etcd %s with one certificate for all", (version) => {
   let site: TrustSite;
-  afterEach(() => site?.remove());
+  afterEach(() => site?.leave());
 
   it("get separate certificates, and then only members can connect to the peer ports", async () => {
     site = await TrustSite.of(version);

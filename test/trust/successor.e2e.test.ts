@@ -11,7 +11,7 @@ async function withSuppliedCa(more = ""): Promise<HandedCluster> {
   const cluster = new HandedCluster();
   onTestFinished(() => cluster.leave());
   for (const name of ["theirs", "peers"]) opensslCa(cluster.folder, name, ["-days", "3650"]);
-  await cluster.start(`tls: { ca: { cert: theirs.pem, key: theirs-key.pem }${more} }`);
+  await cluster.create(`tls: { ca: { cert: theirs.pem, key: theirs-key.pem }${more} }`);
   return cluster;
 }
 

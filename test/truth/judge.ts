@@ -4,8 +4,9 @@ import { join } from "node:path";
 import { until } from "../support/until.ts";
 import { nameOf } from "./case.ts";
 import { certificateFlags } from "./login.ts";
-import { end, urlAt, type Site } from "./site.ts";
+import { urlAt, type Site } from "./site.ts";
 import type { Subject } from "./subject.ts";
+import { endProcesses } from "../support/processes.ts";
 
 /** The time for an answer. A look that would show a broken rule is repeated with the longer one. */
 export const quickMs = 1_500;
@@ -139,7 +140,7 @@ export async function keysInDatabase(site: Site, database: string): Promise<stri
   try {
     await until(async () => (keys = (await ask(site, client, patientMs)).keys) !== undefined);
   } finally {
-    await end([pid]);
+    await endProcesses([pid]);
   }
   rmSync(work, { recursive: true });
   return Object.keys(keys ?? {});

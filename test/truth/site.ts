@@ -1,9 +1,9 @@
 /** The folder of a local cluster: its members' files and processes, and the commands that are run in it. */
 import { spawn } from "node:child_process";
-import { closeSync, openSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
-import { until } from "../support/until.ts";
+import { closeSync, openSync, readFileSync, writeFileSync } from "node:fs";
 import { nameOf, type Layout } from "./case.ts";
 import { Subject } from "./subject.ts";
+import { endProcesses, endProcessesIn, sendSignal, startOf } from "../support/processes.ts";
 
 export interface Place {
   readonly folder: string;
@@ -146,47 +146,25 @@ export class Site extends Subject {
   }
 
   signal(members: readonly number[], signal: NodeJS.Signals): void {
-    for (const pid of members.flatMap((member) => this.pidOf(member) ?? [])) send(pid, signal);
+    for (const pid of members.flatMap((member) => this.pidOf(member) ?? [])) sendSignal(pid, signal);
   }
 
   async kill(members: readonly number[]): Promise<void> {
     const pids = members.flatMap((member) => this.pidOf(member) ?? []);
-    await end(pids);
+    await endProcesses(pids);
   }
 
   /** Ends every other process that works in this folder. */
-  async close(): Promise<void> {
-    const pids = readdirSync("/proc").map(Number).filter(Number.isInteger);
-    const isHere = (pid: number): boolean => textOf(`/proc/${pid}/cmdline`).includes(`${this.place.folder}/`);
-    await end(pids.filter((pid) => pid !== process.pid && pid !== process.ppid && isHere(pid)));
+  close(): Promise<void> {
+    return endProcessesIn(this.place.folder);
   }
 }
 
-/** Kills these processes, and waits until all their threads have ended and so have freed their ports. */
-export async function end(pids: readonly number[]): Promise<void> {
-  for (const pid of pids) send(pid, "SIGKILL");
-  const threadsOf = (pid: number): number => Number(/^Threads:\s+(\d+)/m.exec(textOf(`/proc/${pid}/status`))?.[1] ?? 0);
-  await until(() => pids.every((pid) => startOf(pid) === undefined && threadsOf(pid) <= 1));
-}
-
-function send(pid: number, signal: NodeJS.Signals): void {
-  try {
-    process.kill(pid, signal);
-  } catch {
-    // It has ended by itself.
-  }
-}
-
+/** quorate may remove the file at any time. */
 function textOf(path: string): string {
   try {
     return readFileSync(path, "utf8");
   } catch {
     return "";
   }
-}
-
-/** The start time of a process in ticks; undefined when it has ended. */
-function startOf(pid: number): string | undefined {
-  const fields = textOf(`/proc/${pid}/stat`).split(") ").at(-1)!.split(" ");
-  return fields[0] === "Z" ? undefined : fields[19];
 }

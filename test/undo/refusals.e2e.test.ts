@@ -4,9 +4,9 @@ import { join } from "node:path";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { said, type Ended } from "../support/ended.ts";
 import { compare, op } from "../etcd-client/client.ts";
-import { BrokenCluster } from "../recovery/broken-cluster.ts";
+import { LocalCluster } from "../harness/local/cluster.ts";
 
-const cluster = new BrokenCluster("3.5.30");
+const cluster = new LocalCluster("3.5.30");
 const tenKeys: readonly string[] = Array.from({ length: 10 }, (_, at) => `/ten/${at}`);
 
 beforeAll(async () => {

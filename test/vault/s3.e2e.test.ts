@@ -4,7 +4,7 @@ import { connect, createServer, type AddressInfo } from "node:net";
 import { join } from "node:path";
 import { afterAll, expect, onTestFinished, test, vi } from "vitest";
 import { wholeOf } from "../../src/adapters/vault/whole.ts";
-import { BackupSite, flipByte } from "../backup/site.ts";
+import { backupsOf, startBackupSite, flipByte } from "../backup/site.ts";
 import { tcpProxy } from "../support/tcp-proxy.ts";
 import { vaultAt, vaultContract } from "./contract.ts";
 import { startS3Server } from "./s3-server.ts";
@@ -84,13 +84,13 @@ test("a download that is cut fails, and a server that hangs is given up", async 
 });
 
 test("backups in S3 are proven and pruned, except the locked ones, and a flipped bit is found", async () => {
-  const site = await BackupSite.start();
-  onTestFinished(() => site.remove());
+  const site = await startBackupSite();
+  onTestFinished(() => site.leave());
   const to = [server.url("locking/free"), `${server.url("locking/held")}&lock=1d`];
-  site.configure({ to, keep: { last: 1 } });
+  site.writeFile({ backup: { to, keep: { last: 1 } } });
   await site.must("backup");
   expect((await site.must("backup")).stderr).toBe("");
-  const { backups } = await site.list();
+  const { backups } = await backupsOf(site);
   expect(backups.map(({ copies }) => copies.filter(({ proven }) => proven).map(({ vault }) => vault))).toEqual([
     to,
     [to[1]],
@@ -101,9 +101,9 @@ test("backups in S3 are proven and pruned, except the locked ones, and a flipped
 });
 
 test("an archive in S3 is replayed", async () => {
-  const site = await BackupSite.start();
-  onTestFinished(() => site.remove());
-  site.configure({ to: [server.url("plain/archived")] });
+  const site = await startBackupSite();
+  onTestFinished(() => site.leave());
+  site.writeFile({ backup: { to: [server.url("plain/archived")] } });
   await site.must("backup");
   await site.inWorld(async (_spec, _world, member) => (await member.keys()).kv.put("key", "only in the archive"));
   await site.must("archive", "--once");

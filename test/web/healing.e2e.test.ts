@@ -3,15 +3,15 @@ import { appendFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Browser, BrowserContextOptions, Page } from "playwright-core";
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { DatabaseCluster } from "../maintenance/database-cluster.ts";
 import { freePorts } from "../support/free-ports.ts";
 import { needProgram } from "../support/programs.ts";
 import { harm } from "../harness/harms.ts";
 import { expectText, expectUsable, newPage } from "./browser.ts";
 import { launch, signIn } from "./chromium.ts";
 import { startServe, tokenIn } from "./served.ts";
+import { LocalCluster } from "../harness/local/cluster.ts";
 
-const cluster = new DatabaseCluster("3.5.30");
+const cluster = new LocalCluster("3.5.30");
 const [port] = await freePorts(1);
 const url = `http://127.0.0.1:${port}`;
 let browser: Browser;

@@ -8,7 +8,6 @@ import { mailText } from "../../src/serve/monitor/notify/mail.ts";
 import type { ClusterState } from "../../src/serve/monitor/state.ts";
 import type { Update } from "../../src/serve/web/protocol.ts";
 import type { ClusterVerdict } from "../../src/engine/observe/verdict.ts";
-import { DatabaseCluster } from "../maintenance/database-cluster.ts";
 import { startReceiver } from "../monitor/receiver.ts";
 import { freePorts } from "../support/free-ports.ts";
 import { needProgram } from "../support/programs.ts";
@@ -16,8 +15,10 @@ import { fillQuota } from "../harness/faults.ts";
 import { expectText, expectUsable, newPage } from "./browser.ts";
 import { launch, signIn } from "./chromium.ts";
 import { ask, startServe, tokenIn } from "./served.ts";
+import { LocalCluster } from "../harness/local/cluster.ts";
+import { fill } from "../harness/local/data.ts";
 
-const cluster = new DatabaseCluster("3.5.30");
+const cluster = new LocalCluster("3.5.30");
 const file = join(cluster.folder, "cluster.yaml");
 const [port] = await freePorts(1);
 const url = `http://127.0.0.1:${port}`;
@@ -109,7 +110,7 @@ it("shows the cause and the log of a member that was stopped, a gap in its chart
 });
 
 it("calls no member healthy under NOSPACE", async () => {
-  await fillQuota(() => cluster.fill(64, 64));
+  await fillQuota(() => fill(cluster, 64, 64));
   const page = await visit();
   await expectText(page, /rejects writes under the alarm NOSPACE[^]*quorate recover-space/);
   // On a busy machine, members may miss the deadline of a single observation.

@@ -1,7 +1,6 @@
 /** `database space exceeded`. */
 import { expect } from "vitest";
 import { until } from "../../lab/execute.ts";
-import { DatabaseCluster } from "../../maintenance/database-cluster.ts";
 import type { RealEtcd } from "../../support/real-etcd.ts";
 import { fillQuota } from "../../harness/faults.ts";
 import { runTrials } from "./run-trials.ts";
@@ -9,6 +8,8 @@ import { localShell, runAdvice } from "./shell.ts";
 import { compactAll, fill, quotaBytes, smallEtcd, statusOf } from "./staging/filling.ts";
 import { acceptWrites, endpointsOf, mustCtl } from "./staging/plain-etcd.ts";
 import type { Scene } from "./trial.ts";
+import { LocalCluster } from "../../harness/local/cluster.ts";
+import { fill as fillValues } from "../../harness/local/data.ts";
 
 const hot = (): string => "/jobs/hot";
 const fresh = (index: number): string => `/events/all/${index}`;
@@ -85,10 +86,10 @@ runTrials([
     causes: ["no-compaction"],
     lines: ["3.5"],
     async stage({ version, atEnd }) {
-      const cluster = new DatabaseCluster(version);
+      const cluster = new LocalCluster(version);
       atEnd(() => cluster.leave());
       await cluster.start({ "quota-backend-bytes": String(quotaBytes) });
-      await fillQuota(() => cluster.fill(64, 100));
+      await fillQuota(() => fillValues(cluster, 64, 100));
       const shell = localShell(cluster.folder, version);
       return {
         looks: { file: [] },

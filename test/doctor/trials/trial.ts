@@ -1,6 +1,6 @@
 /** A trial causes a fault for real, and asks `quorate doctor`, which gets no hint of it. Types only. */
 import type { Finding } from "../../../src/engine/diagnosis/finding.ts";
-import type { Ended } from "../../lab/execute.ts";
+import type { Ended } from "../../support/ended.ts";
 
 export type Line = "3.4" | "3.5" | "3.6";
 

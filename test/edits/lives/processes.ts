@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { LabHost } from "../../lab/host.ts";
-import { childrenOf } from "../../lab/process.ts";
+import { argumentsOf, fileOfProcess, childrenOf } from "../../support/processes.ts";
 
 export interface Running {
   readonly flags: Readonly<Record<string, string>>;
@@ -13,23 +13,13 @@ export interface Running {
   readonly mostOpenFiles: number;
 }
 
-/** A process may end at any time, and then has no files. */
-function read(pid: number, file: string): string {
-  try {
-    return readFileSync(`/proc/${pid}/${file}`, "utf8");
-  } catch {
-    return "";
-  }
-}
-
-const openFilesOf = (pid: number): number => Number(/^Max open files +\d+ +(\d+)/m.exec(read(pid, "limits"))?.[1]);
-
-export const argumentsOf = (pid: number): string[] => read(pid, "cmdline").split("\0").filter(Boolean);
+const openFilesOf = (pid: number): number =>
+  Number(/^Max open files +\d+ +(\d+)/m.exec(fileOfProcess(pid, "limits"))?.[1]);
 
 /** The process of the unit, and not the empty etcd that a preflight check starts on loopback. */
 export function etcdOn(host: LabHost): number | undefined {
   const isMember = (pid: number): boolean =>
-    read(pid, "comm") === "etcd\n" && /\/etcd\.service$/m.test(read(pid, "cgroup"));
+    fileOfProcess(pid, "comm") === "etcd\n" && /\/etcd\.service$/m.test(fileOfProcess(pid, "cgroup"));
   try {
     return childrenOf(host.init).find(isMember);
   } catch {
@@ -42,11 +32,11 @@ export function runningOn(host: LabHost): Running | undefined {
   const pid = etcdOn(host);
   if (pid === undefined) return undefined;
   const flags = argumentsOf(pid).map((word) => [word.slice(2, word.indexOf("=")), word.slice(word.indexOf("=") + 1)]);
-  const uid = /^Uid:\s+(\d+)/m.exec(read(pid, "status"))?.[1];
+  const uid = /^Uid:\s+(\d+)/m.exec(fileOfProcess(pid, "status"))?.[1];
   const users = readFileSync(join(host.root, "etc/passwd"), "utf8").split("\n");
   return {
     flags: Object.fromEntries(flags) as Record<string, string>,
-    environment: read(pid, "environ").split("\0"),
+    environment: fileOfProcess(pid, "environ").split("\0"),
     user: users.map((line) => line.split(":")).find((fields) => fields[2] === uid)?.[0],
     openFiles: openFilesOf(pid),
     mostOpenFiles: openFilesOf(host.init),

@@ -4,7 +4,7 @@ import { cpSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs"
 import { join } from "node:path";
 import { parse, stringify } from "yaml";
 import { Disk } from "../../lab/disks.ts";
-import type { Ended } from "../../lab/execute.ts";
+import type { Ended } from "../../support/ended.ts";
 import { labFolder } from "../../lab/folders.ts";
 import type { LabHost } from "../../lab/host.ts";
 import { createLab, type Lab } from "../../lab/lab.ts";

@@ -10,7 +10,7 @@ import { insist, keysOf, memberList, putKeys, untilServing, type Keys, type List
 import { faults, fillerKey } from "../faults.ts";
 import { harm, harms } from "../harms.ts";
 import type { Driver } from "../place.ts";
-import { until, type Ended, type ExecuteOptions } from "../../lab/execute.ts";
+import { type Timed, until, type ExecuteOptions } from "../../lab/execute.ts";
 import { seenFromHere } from "../../lab/fault-places.ts";
 import { labFolder, project } from "../../lab/folders.ts";
 import { quorateLikeOnMac } from "../../lab/like-a-mac.ts";
@@ -79,7 +79,7 @@ export abstract class Place<Options extends PlaceOptions = PlaceOptions> impleme
   }
 
   /** Runs this checkout's quorate with exactly these arguments. */
-  abstract quorate(args: readonly string[], options?: ExecuteOptions): Promise<Ended>;
+  abstract quorate(args: readonly string[], options?: ExecuteOptions): Promise<Timed>;
   /** Applies the owner's files again, and replaces every container. It resolves when all members serve. */
   abstract reapply(): Promise<void>;
   /** `KIND/NAME` of every container and volume, or pod and claim, sorted: a helper that is left shows here. */
@@ -114,7 +114,7 @@ export abstract class Place<Options extends PlaceOptions = PlaceOptions> impleme
   }
 
   /** Runs quorate on the operator's machine. @param killedAt the step boundary at which it is killed */
-  asOperator(args: readonly string[], options: ExecuteOptions = {}, killedAt?: number): Promise<Ended> {
+  asOperator(args: readonly string[], options: ExecuteOptions = {}, killedAt?: number): Promise<Timed> {
     const program = killedAt === undefined ? [join(project, "dist/cli/main.js")] : crashingQuorate(killedAt);
     const settings = { cwd: this.folder, timeout: limitMs, ...options, env: { ...this.env, ...options.env } };
     if (this.options.fromMac === true) return quorateLikeOnMac(this.lab, args, settings);
@@ -122,12 +122,12 @@ export abstract class Place<Options extends PlaceOptions = PlaceOptions> impleme
   }
 
   /** Runs quorate on the operator's machine, and kills it at the n-th boundary of its steps. */
-  killedAt(boundary: number, args: readonly string[]): Promise<Ended> {
+  killedAt(boundary: number, args: readonly string[]): Promise<Timed> {
     return this.asOperator(args, {}, boundary);
   }
 
   /** Runs etcdctl in the member's container, against that member alone. */
-  etcdctl(member: string, args: readonly string[], input?: string): Promise<Ended> {
+  etcdctl(member: string, args: readonly string[], input?: string): Promise<Timed> {
     const { tls, password } = this.options;
     const flags = [`--endpoints=${this.urlOf(member, 2379)}`, "--dial-timeout=20s", "--command-timeout=20s"];
     if (tls === true) flags.push(`--cacert=${tlsPath}/ca.crt`, `--cert=${tlsPath}/tls.crt`, `--key=${tlsPath}/tls.key`);

@@ -5,7 +5,7 @@ import { stringify } from "yaml";
 import { clients, needClients } from "../../recovery/real-clients.ts";
 import { etcdFolder } from "../../support/etcd-binaries.ts";
 import { plainOutput } from "../../support/plain-output.ts";
-import type { Ended, ExecuteOptions } from "../../lab/execute.ts";
+import type { ExecuteOptions, Timed } from "../../lab/execute.ts";
 import type { LabHost } from "../../lab/host.ts";
 import { busyboxImage, etcdImage, imageLoader } from "../../lab/images.ts";
 import { createLab, tutorialHosts, type Lab } from "../../lab/lab.ts";
@@ -124,7 +124,7 @@ export abstract class DockerPlace extends Place<DockerOptions> {
   }
 
   /** Runs quorate as root on the host of the containers, unless it is to reach them through ssh. */
-  quorate(args: readonly string[], options: ExecuteOptions = {}): Promise<Ended> {
+  quorate(args: readonly string[], options: ExecuteOptions = {}): Promise<Timed> {
     if (this.options.overSsh === true) return this.asOperator(args, options);
     const own = { HOME: "/root", PATH: `/opt/quorate/${this.version}:/usr/local/bin:/usr/bin:/bin` };
     const variables = Object.entries({ ...own, ...plainOutput, ...options.env }).map((pair) => pair.join("="));

@@ -1,7 +1,7 @@
 /** The driver for hosts whose members run in the units that quorate writes from a cluster file. */
 import { existsSync } from "node:fs";
 import { KnownClients } from "../../disasters/clients.ts";
-import type { Ended, ExecuteOptions } from "../../lab/execute.ts";
+import type { ExecuteOptions, Timed } from "../../lab/execute.ts";
 import { ourUnits } from "../../lab/fault-places.ts";
 import type { LabHost } from "../../lab/host.ts";
 import type { Lab } from "../../lab/lab.ts";
@@ -50,11 +50,11 @@ export class OwnUnits implements Driver {
     return this.lab.destroy();
   }
 
-  quorate(args: readonly string[], options?: ExecuteOptions): Promise<Ended> {
+  quorate(args: readonly string[], options?: ExecuteOptions): Promise<Timed> {
     return this.operator.quorate(args, options);
   }
 
-  async etcdctl(member: string, args: readonly string[], input?: string): Promise<Ended> {
+  async etcdctl(member: string, args: readonly string[], input?: string): Promise<Timed> {
     const ETCDCTL_ENDPOINTS = `https://${this.lab.host(member).address}:2379`;
     return (await this.operator.exportedEtcdctl({ ETCDCTL_ENDPOINTS }))(args, input);
   }

@@ -4,7 +4,7 @@ import { copyFile, readFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { clients, needClients } from "../../recovery/real-clients.ts";
 import { untilApiReady } from "../../lab/by-kubeadm.ts";
-import { must, type Ended, type ExecuteOptions } from "../../lab/execute.ts";
+import { type Timed, must, type ExecuteOptions } from "../../lab/execute.ts";
 import { project } from "../../lab/folders.ts";
 import type { LabHost } from "../../lab/host.ts";
 import { busyboxImage, coreDnsImage, etcdImage, imageLoader, type Image } from "../../lab/images.ts";
@@ -136,7 +136,7 @@ export class PodPlace extends Place<PodOptions> {
   }
 
   /** Runs quorate on the operator's machine, which has kubectl and an administrator's kubeconfig. */
-  quorate(args: readonly string[], options?: ExecuteOptions): Promise<Ended> {
+  quorate(args: readonly string[], options?: ExecuteOptions): Promise<Timed> {
     return this.asOperator(args, options);
   }
 

@@ -1,35 +1,36 @@
 /** The driver for three processes on this machine, which `quorate up` has started from a cluster file. */
 import { readFile } from "node:fs/promises";
-import { join } from "node:path";
 import { execute } from "../../lab/execute.ts";
-import { BrokenCluster } from "../../recovery/broken-cluster.ts";
-import { etcdFolder } from "../../support/etcd-binaries.ts";
 import { clientOptions } from "../../workload/child.ts";
 import type { Driver } from "../place.ts";
+import { LocalCluster } from "../local/cluster.ts";
+import type { Ended } from "../../support/ended.ts";
 
 export interface Processes extends Driver {
   /** The operator's folder, and the members' processes. */
-  readonly local: BrokenCluster;
+  readonly local: LocalCluster;
 }
 
 /** Members that are down stay down, since no supervisor starts them. */
 export async function processes(version = "3.5.30"): Promise<Processes> {
-  const local = new BrokenCluster(version);
+  const local = new LocalCluster(version);
   await local.start();
-  const members = ["etcd-0", "etcd-1", "etcd-2"];
-  const { endpoints, files } = clientOptions(await local.etcdctlVariables());
-  const login = [`--cacert=${files?.ca}`, `--cert=${files?.cert}`, `--key=${files?.key}`];
-  const etcdctl = [join(etcdFolder(version), "etcdctl"), ...login, "--dial-timeout=5s", "--command-timeout=15s"];
+  const { names: members } = local;
+  const { endpoints } = clientOptions(await local.etcdctlVariables());
+  async function etcdctl(member: string, args: readonly string[], input = ""): Promise<Ended> {
+    const variables = {
+      ENDPOINTS: endpoints[members.indexOf(member)] ?? "",
+      DIAL_TIMEOUT: "5s",
+      COMMAND_TIMEOUT: "15s",
+    };
+    return execute(await local.etcdctlWords(args, variables), { input });
+  }
   return {
-    local,
-    members,
-    words: [],
+    ...{ local, members, etcdctl, words: [] },
     quorate: (args) => local.quorate(...args),
-    etcdctl: (member, args, input = "") =>
-      execute([...etcdctl, `--endpoints=${endpoints[members.indexOf(member)]}`, ...args], { input }),
     dataOf: (member) => local.dataOf(member),
     whileDown: (down, work) => local.whileDown(down, work),
-    objects: async () => (await readFile(join(local.folder, "cluster.yaml"), "utf8")).split("\n"),
+    objects: async () => (await readFile(local.file, "utf8")).split("\n"),
     remove: () => local.leave(),
   };
 }

@@ -4,7 +4,7 @@ import { readFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect } from "vitest";
 import { createKubeadmLab, kubectl, untilApiReady } from "../../lab/by-kubeadm.ts";
-import type { Ended, ExecuteOptions } from "../../lab/execute.ts";
+import type { ExecuteOptions, Timed } from "../../lab/execute.ts";
 import { staticPods } from "../../lab/fault-places.ts";
 import type { LabHost } from "../../lab/host.ts";
 import { tutorialHosts, type Lab } from "../../lab/lab.ts";
@@ -64,7 +64,7 @@ export class StaticPods implements Driver {
     return this.lab.destroy();
   }
 
-  quorate(args: readonly string[], options: ExecuteOptions = {}): Promise<Ended> {
+  quorate(args: readonly string[], options: ExecuteOptions = {}): Promise<Timed> {
     return this.operator.quorate(args, { timeout, ...options, env: { ...this.#env, ...options.env } });
   }
 
@@ -102,7 +102,7 @@ export class StaticPods implements Driver {
   }
 
   /** With the certificate that is on the member's node. */
-  etcdctl(member: string, args: readonly string[], input = ""): Promise<Ended> {
+  etcdctl(member: string, args: readonly string[], input = ""): Promise<Timed> {
     const { root, address } = this.lab.host(member);
     const pki = join(root, "etc/kubernetes/pki/etcd");
     const login = [

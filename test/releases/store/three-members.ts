@@ -5,7 +5,7 @@ import type { takeBackup } from "../../../src/jobs/backup/take-backup.ts";
 import type { judge } from "../../../src/jobs/drill/oracle/judge.ts";
 import { MemoryNode, specOf } from "../../control-plane/node.ts";
 import { quickPaces } from "../../heal/serving.ts";
-import { recover } from "../../recovery/broken-cluster.ts";
+import { recover } from "../../recovery/local-recovery.ts";
 import { until } from "../../support/until.ts";
 import { servedState, type ServedState } from "../served-state.ts";
 import { users, writeIdentity } from "./one-member.ts";

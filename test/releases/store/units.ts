@@ -1,8 +1,8 @@
 /** What a repair on a member's own machine leaves there, of a member in a unit that somebody wrote by hand. */
 import { join } from "node:path";
-import { must, type Ended } from "../../lab/execute.ts";
+import { must } from "../../lab/execute.ts";
 import { programs } from "../../lab/on-the-host.ts";
-import { said } from "../../support/ended.ts";
+import { type Ended, said } from "../../support/ended.ts";
 import { takeFiles } from "../host-files.ts";
 import { fix, keptFile, UnitHost, unitPaths } from "../unit-host.ts";
 import type { Writer } from "./writer.ts";

@@ -1,7 +1,7 @@
 /** The members of a case as their owner's systemd units, each on a host of its own. */
 import { cpSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { must, type Ended } from "../../lab/execute.ts";
+import { type Timed, must } from "../../lab/execute.ts";
 import type { Lab } from "../../lab/lab.ts";
 import { namespaceOf } from "../../lab/network.ts";
 import { etcdFolder } from "../../support/etcd-binaries.ts";
@@ -87,7 +87,7 @@ export class UnitsSite implements Site {
     await this.#onHosts(members, `systemctl daemon-reload; ${this.#stop}; ${start}`);
   }
 
-  etcdctl(member: string, args: readonly string[], input = ""): Promise<Ended> {
+  etcdctl(member: string, args: readonly string[], input = ""): Promise<Timed> {
     const { one, layout } = this;
     const flags = [`--endpoints=${clientUrlOf(one, layout, member)}`, ...etcdctlFlags(one, this.authorities.usual([]))];
     const enter = one.clientPort === "loopback" ? inNetworkOf(layout.of(member)) : [];

@@ -1,6 +1,6 @@
 /** One case in containers or pods: the faults, what the reading verbs say of them, and what `doctor --fix` keeps. */
 import { appendFileSync } from "node:fs";
-import type { Ended } from "../../lab/execute.ts";
+import type { Ended } from "../../support/ended.ts";
 import type { Place } from "../../harness/drivers/containers.ts";
 import { contentOf, describeLook, isSame, type Look, type Seen } from "../judge.ts";
 import { brokenPromise, falseAlarm, type Breach } from "../rules.ts";

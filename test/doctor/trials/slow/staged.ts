@@ -3,11 +3,12 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { openClient, type EtcdClient } from "../../../etcd-client/client.ts";
 import { until } from "../../../lab/execute.ts";
-import { DatabaseCluster } from "../../../maintenance/database-cluster.ts";
 import { realEtcd, type RealEtcd } from "../../../support/real-etcd.ts";
 import { clientOptions } from "../../../workload/child.ts";
 import { localShell, type Shell } from "../shell.ts";
 import type { Setting } from "../trial.ts";
+import { LocalCluster } from "../../../harness/local/cluster.ts";
+import { pidsWith } from "../../../support/processes.ts";
 
 export interface StagedMember {
   readonly name: string;
@@ -80,7 +81,7 @@ export async function plainCluster(setting: Setting, options?: PlainOptions): Pr
 
 /** Three members with TLS. Its shell is in the folder of the cluster file, so doctor needs no argument. */
 export async function builtCluster(setting: Setting): Promise<Staged> {
-  const cluster = new DatabaseCluster(setting.version);
+  const cluster = new LocalCluster(setting.version);
   setting.atEnd(() => cluster.leave());
   await cluster.start();
   const exported = clientOptions(await cluster.etcdctlVariables());
@@ -155,15 +156,4 @@ function logFileBelow(folder: string): string {
   return join(folder, must(found, `${folder} has a log`));
 }
 
-function pidWith(argument: string): number {
-  const pid = readdirSync("/proc").find((entry) => /^\d+$/.test(entry) && argumentsOf(entry).includes(argument));
-  return Number(must(pid, `a process has ${argument}`));
-}
-
-function argumentsOf(pid: string): string[] {
-  try {
-    return readFileSync(`/proc/${pid}/cmdline`, "utf8").split("\0");
-  } catch {
-    return [];
-  }
-}
+const pidWith = (argument: string): number => must(pidsWith(argument)[0], `a process has ${argument}`);
