@@ -1,7 +1,7 @@
 /** A cluster under test, in any place: the commands of its operator, and what the judge must find after them. */
 import { expect } from "vitest";
 import { putKeys, type Keys } from "./etcdctl.ts";
-import { expectWhole } from "./judge.ts";
+import { judgeWhole } from "./judge.ts";
 import type { Driver, Terminal } from "./place.ts";
 import { said, type Ended } from "../support/ended.ts";
 
@@ -80,7 +80,7 @@ export class Cluster<Place extends Driver = Driver> {
   /** After this command, the judge finds the cluster whole, the owner's objects are the same, and a write is taken. */
   async expectWhole(after: Ended): Promise<void> {
     expect.soft(await this.place.objects(), "the owner's objects").toEqual(this.objects);
-    await expectWhole(this.place, this.keys, said(after));
+    expect(await judgeWhole(this.place, { keys: [this.keys] }), said(after)).toBeUndefined();
     await this.write();
   }
 

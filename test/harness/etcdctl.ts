@@ -49,8 +49,8 @@ const isForeign = (key: string): boolean =>
   [fillerKey, "compact_rev_key"].includes(key) || key.startsWith("/registry/");
 
 /** Every key and value that a test has written, as the member has them. The read needs a quorum. */
-export async function keysOf(place: WithEtcdctl, member: string, patienceMs = limitMs): Promise<Keys> {
-  const answer = await insist(place, member, ["get", "", "--from-key", "--write-out=json"], patienceMs);
+export async function keysOf(place: WithEtcdctl, member: string, patienceMs = limitMs, prefix = ""): Promise<Keys> {
+  const answer = await insist(place, member, ["get", prefix, "--prefix", "--write-out=json"], patienceMs);
   const { kvs = [] } = JSON.parse(answer) as { kvs?: { key: string; value?: string }[] };
   const decoded = (text = ""): string => Buffer.from(text, "base64").toString();
   const pairs = kvs.map(({ key, value }) => [decoded(key), decoded(value)] as const);

@@ -4,12 +4,12 @@ import { expect } from "vitest";
 import { consenting, withYes } from "./advice/consent.ts";
 import { fixWords, type Cluster } from "./cluster.ts";
 import type { Units } from "./drivers/units.ts";
-import { insist, makeLeader, putKeys } from "./etcdctl.ts";
+import { untilServing, insist, makeLeader, putKeys } from "./etcdctl.ts";
 import type { Fault } from "./faults.ts";
 import type { ClusterTest } from "./fixture.ts";
 import { harm } from "./harms.ts";
-import { expectWhole, setAsideOf } from "./judge.ts";
-import type { Driver } from "./place.ts";
+import { judgeWhole, setAsideOf } from "./judge.ts";
+import type { Driver, WithEtcdctl, WithSettings } from "./place.ts";
 import type { Ended } from "../support/ended.ts";
 
 export type Repair = "doctor --fix" | "recover";
@@ -25,7 +25,7 @@ export async function beforeFault(cluster: Cluster): Promise<void> {
   await makeLeader(cluster.place, cluster.member(0));
   await cluster.write();
   // A member that is stopped before it has the keys would lose nothing.
-  await expectWhole(cluster.place, cluster.keys);
+  expect(await judgeWhole(cluster.place, { keys: [cluster.keys] })).toBeUndefined();
 }
 
 /**
@@ -75,4 +75,21 @@ export function journey<Place extends Driver>(test: ClusterTest<Place>): void {
     await putKeys(place, cluster.member(0), "later", 3);
     await cluster.expectRepaired(await cluster.run("restore", "--vault", "v", "--yes"));
   });
+}
+
+/** The owner raises `max-txn-ops`, and every member then takes a transaction that it refused. @param to above the present limit */
+export async function expectEditTakesEffect(place: WithEtcdctl & WithSettings, to: number): Promise<void> {
+  const transaction = `\n${"get /none\n".repeat(to)}\n\n`;
+  const answers = (): Promise<string[]> =>
+    Promise.all(
+      place.members.map(async (member) => {
+        const { code, stderr } = await place.etcdctl(member, ["txn"], transaction);
+        return code === 0 ? "taken" : stderr;
+      }),
+    );
+  const refused = place.members.map(() => expect.stringContaining("too many operations"));
+  expect(await answers(), "a long transaction before the edit").toEqual(refused);
+  await place.editAndRestart("max-txn-ops", String(to));
+  await untilServing(place);
+  expect(await answers(), "a long transaction after the edit").toEqual(place.members.map(() => "taken"));
 }

@@ -3,8 +3,7 @@ import { describe } from "vitest";
 import { Units } from "../harness/drivers/units.ts";
 import { faults } from "../harness/faults.ts";
 import { testOn } from "../harness/fixture.ts";
-import { expectEditTakesEffect } from "../harness/judge.ts";
-import { expectRepair, expectSnapshotRestored } from "../harness/repairs.ts";
+import { expectEditTakesEffect, expectRepair, expectSnapshotRestored } from "../harness/repairs.ts";
 import { debian, kubespray } from "./set-ups/on-hosts.ts";
 
 describe.each([

@@ -2,8 +2,7 @@
 import { Units } from "../harness/drivers/units.ts";
 import { faults } from "../harness/faults.ts";
 import { testOn } from "../harness/fixture.ts";
-import { expectEditTakesEffect } from "../harness/judge.ts";
-import { expectRepair, expectSnapshotRestored } from "../harness/repairs.ts";
+import { expectEditTakesEffect, expectRepair, expectSnapshotRestored } from "../harness/repairs.ts";
 import { tutorial } from "./set-ups/on-hosts.ts";
 
 const test = testOn(() => Units.of(tutorial), { isReplacedAfterFailure: true });

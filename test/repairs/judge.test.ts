@@ -14,10 +14,11 @@ interface State {
   /** A member without keys does not serve. */
   readonly copies?: readonly (Keys | undefined)[];
   readonly learner?: string;
+  readonly alarm?: string;
   readonly forgetsAtRestart?: boolean;
 }
 
-function siteWith({ copies = [newer, newer, newer], learner, forgetsAtRestart }: State): JudgedSite {
+function siteWith({ copies = [newer, newer, newer], learner, alarm = "", forgetsAtRestart }: State): JudgedSite {
   let written: Keys = {};
   const list = members.map((name) => `1, started, ${name}, peer, client, ${name === learner}\n`).join("");
   return {
@@ -29,12 +30,9 @@ function siteWith({ copies = [newer, newer, newer], learner, forgetsAtRestart }:
     async etcdctl(member, [verb, key = "", value = ""]) {
       const copy = copies[members.indexOf(member)];
       if (verb === "put") written = { [key]: value };
-      const pairs = Object.entries({ ...copy, ...written }).flat();
-      return {
-        code: copy === undefined ? 1 : 0,
-        stdout: verb === "member" ? list : `${pairs.join("\n")}\n`,
-        stderr: "",
-      };
+      const kvs = Object.entries({ ...copy, ...written }).map((pair) => ({ key: btoa(pair[0]), value: btoa(pair[1]) }));
+      const answers: Record<string, string> = { member: list, alarm };
+      return { code: copy === undefined ? 1 : 0, stdout: answers[verb ?? ""] ?? JSON.stringify({ kvs }), stderr: "" };
     },
   };
 }
@@ -49,6 +47,7 @@ test.each<[string, State, Partial<RepairCase>]>([
   ["etcd-2 differs in 1 keys, such as /a", { copies: [newer, newer, older] }, {}],
   ["etcd-0 lists etcd-0, etcd-1 (learner), etcd-2", { learner: "etcd-1" }, {}],
   ["etcd-1 lists etcd-0, etcd-1, etcd-2", {}, { fault: "gone" }],
+  ["an alarm is raised: memberID:1 alarm:CORRUPT", { alarm: "memberID:1 alarm:CORRUPT\n" }, {}],
   ["etcd-0 has 0 of 5 large keys", {}, { megabytes: 5 }],
   ["authentication is disabled", {}, { security: "password" }],
 ])("the judge complains: %s", async (complaint, state, traits) => {

@@ -1,13 +1,10 @@
-/** Judges a repair with etcdctl and the owner's files. Each function returns its complaint, or nothing. */
-import { setTimeout as pause } from "node:timers/promises";
-import { isDeepStrictEqual } from "node:util";
-import { insist, memberList, type Keys } from "../harness/etcdctl.ts";
+/** Judges a generated case: the outside judge, and what the case adds. Each function returns its complaint, or nothing. */
+import { keysOf, insist, type Keys } from "../harness/etcdctl.ts";
 import type { WithEtcdctl } from "../harness/place.ts";
 import { hasUsers, hostedOf, placeOf, type RepairCase } from "./case.ts";
 import type { Site } from "./site.ts";
 import { ballastPrefix } from "./writes.ts";
-
-export type Complaint = string | undefined;
+import { differingNames, judgeWhole, type Complaint } from "../harness/judge.ts";
 
 export interface Expected {
   /** All members must have the same one of these. */
@@ -34,7 +31,7 @@ export async function judgeRepair(
     (await judgeMore?.());
   if (complaint !== undefined) return complaint;
   const through = hostedOf(one).at(-1) ?? "";
-  const keys = { ...(await readKeys(site, through, afterRepairMs)), "/repaired": "yes" };
+  const keys = { ...(await keysOf(site, through, afterRepairMs, "/")), "/repaired": "yes" };
   const written = await insist(site, through, ["put", "/repaired", "yes"], afterRepairMs).catch(() => undefined);
   if (written === undefined) return `${through} takes no write`;
   await site.restartAll();
@@ -42,44 +39,23 @@ export async function judgeRepair(
   return later === undefined ? undefined : `after a restart of all, ${later}`;
 }
 
-/** It only reads, since a write to a cluster that is not whole could fork its data. */
+/** The members that have a host. One that does not serve would take the whole default time of etcdctl. */
+const hostedIn = (site: WithEtcdctl, one: RepairCase): WithEtcdctl => ({
+  members: hostedOf(one),
+  etcdctl: (member, args) => site.etcdctl(member, [...args, "--command-timeout=3s"]),
+});
+
+/** The cluster is whole, and has kept what only a case gives it. */
 export async function judgeMembers(
   site: WithEtcdctl,
   one: RepairCase,
-  accepted: readonly Keys[],
+  keys: readonly Keys[],
   patienceMs: number,
 ): Promise<Complaint> {
-  const hosted = hostedOf(one);
-  const copies = await Promise.all(hosted.map((member) => readKeys(site, member, patienceMs)));
-  const down = hosted.filter((_, index) => copies[index] === undefined);
-  if (down.length > 0) return `not serving: ${down.join(", ")}`;
-  const wanted = accepted.find((keys) => isDeepStrictEqual(keys, copies[0])) ?? accepted[0] ?? {};
-  for (const [index, member] of hosted.entries()) {
-    const wrong = differingNames(wanted, copies[index] ?? {});
-    if (wrong.length > 0) return `${member} differs in ${wrong.length} keys, such as ${wrong.slice(0, 3).join(", ")}`;
-    const complaint = (await judgeList(site, member, hosted)) ?? (await judgeBallast(site, member, one));
-    if (complaint !== undefined) return complaint;
-  }
-  return await judgeAuthentication(site, hosted[0] ?? "", one);
-}
-
-/** The read is linearizable. @returns nothing if the member does not serve */
-async function readKeys(site: WithEtcdctl, member: string, patienceMs: number): Promise<Keys | undefined> {
-  const end = Date.now() + patienceMs;
-  for (;;) {
-    const { code, stdout } = await site.etcdctl(member, ["get", "/", "--prefix", "--command-timeout=3s"]);
-    if (code === 0)
-      return Object.fromEntries([...stdout.matchAll(/(.+)\n(.*)\n/g)].map(([, key = "", value = ""]) => [key, value]));
-    if (Date.now() >= end) return undefined;
-    await pause(500);
-  }
-}
-
-/** A dead voter that stays in the list counts against the quorum, so it must be gone too. */
-async function judgeList(site: WithEtcdctl, member: string, hosted: readonly string[]): Promise<Complaint> {
-  const entries = await memberList(site, member, afterRepairMs);
-  const listed = entries.map(({ name, peerUrl, isLearner }) => `${name || peerUrl}${isLearner ? " (learner)" : ""}`);
-  return isDeepStrictEqual(listed, hosted) ? undefined : `${member} lists ${listed.join(", ")}`;
+  const hosted = hostedIn(site, one);
+  let complaint = await judgeWhole(hosted, { keys, prefix: "/", patienceMs });
+  for (const member of hosted.members) complaint ??= await judgeBallast(site, member, one);
+  return complaint ?? (await judgeAuthentication(site, hosted.members[0] ?? "", one));
 }
 
 export async function judgePeerUrls(site: WithEtcdctl, one: RepairCase): Promise<Complaint> {
@@ -108,6 +84,3 @@ async function judgeFiles(site: JudgedSite, { files }: Expected): Promise<Compla
   const changed = differingNames(files, await site.ownersFiles());
   return changed.length === 0 ? undefined : `the owner's files have changed: ${changed.join(", ")}`;
 }
-
-const differingNames = (one: Keys, other: Keys): string[] =>
-  Object.keys({ ...one, ...other }).filter((name) => one[name] !== other[name]);

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
 import { makeLeader, memberList } from "../harness/etcdctl.ts";
 import { hostedOf, type Traits } from "./case.ts";
-import type { Complaint } from "./judge.ts";
+import type { Complaint } from "../harness/judge.ts";
 import type { Site } from "./site.ts";
 import { keepsId } from "./start-scripts.ts";
 

@@ -3,10 +3,10 @@ import { copyFileSync, existsSync, renameSync, rmSync, writeFileSync } from "nod
 import { join } from "node:path";
 import { withoutSudo } from "../harness/advice/commands.ts";
 import { consenting, withName, withYes } from "../harness/advice/consent.ts";
-import type { Ended } from "../lab/execute.ts";
+import type { Timed } from "../lab/execute.ts";
 import { hasLostHosts, stepsToFirstCommand, type DoctorAnswer } from "./advice.ts";
 import { placeOf, quorumOf, survivorsOf, victimsOf, type RepairCase } from "./case.ts";
-import type { Complaint } from "./judge.ts";
+import type { Complaint } from "../harness/judge.ts";
 import { rootPassword } from "./settings.ts";
 import type { Shell } from "./site.ts";
 import type { Transcript } from "../cases/transcript.ts";
@@ -17,10 +17,10 @@ export const bundleName = "bundle.json";
 const limitsMs = { units: 200_000, docker: 300_000, pods: 480_000 };
 const limitPerMegabyteMs = 2_000;
 
-const outputOf = ({ stdout, stderr }: Ended): string => `${stdout}\n${stderr}`;
+const outputOf = ({ stdout, stderr }: Timed): string => `${stdout}\n${stderr}`;
 
 /** Exit code 3 says that something is left to do, and etcdctl decides whether that matters. */
-function complaintAbout(verb: string | undefined, ended: Ended): Complaint {
+function complaintAbout(verb: string | undefined, ended: Timed): Complaint {
   if (ended.code === 0 || ended.code === 3) return undefined;
   const error =
     /^(?!!).*\bE_[A-Z_]+\b.*$/m.exec(outputOf(ended))?.[0] ?? outputOf(ended).trim().split("\n").at(-1) ?? "";
@@ -103,7 +103,7 @@ export class Operator {
   }
 
   /** The JSON has the steps with their conditions. */
-  async examine(target: readonly string[]): Promise<{ answer?: DoctorAnswer; ended: Ended }> {
+  async examine(target: readonly string[]): Promise<{ answer?: DoctorAnswer; ended: Timed }> {
     const [made, kept] = [join(this.shell.directory, bundleName), join(this.transcript.directory, bundleName)];
     rmSync(made, { force: true });
     if (existsSync(kept)) renameSync(kept, join(this.transcript.directory, `first-${bundleName}`));
@@ -143,21 +143,21 @@ export class Operator {
   }
 
   /** @param cluster its name, if doctor has said that writes may be lost */
-  async #consenting(args: readonly string[], cluster?: string): Promise<Ended> {
+  async #consenting(args: readonly string[], cluster?: string): Promise<Timed> {
     this.hasRunRepair = true;
     this.acts.push(args.join(" ").replaceAll(/ --(ssh|kube|container|user|here) \S+/g, ""));
     const agreed = cluster === undefined ? withYes(args) : withName(args, cluster);
     return await consenting((given) => this.#run(given), agreed);
   }
 
-  #run(args: readonly string[]): Promise<Ended> {
+  #run(args: readonly string[]): Promise<Timed> {
     if (this.one.security !== "password") return this.#runExactly(args, {});
     writeFileSync(join(this.shell.directory, "password"), rootPassword, { mode: 0o600 });
     const user = args.includes("--user") ? [] : ["--user", "root"];
     return this.#runExactly([...args, ...user], { QUORATE_PASSWORD_FILE: "password" });
   }
 
-  async #runExactly(args: readonly string[], env: Readonly<Record<string, string>>): Promise<Ended> {
+  async #runExactly(args: readonly string[], env: Readonly<Record<string, string>>): Promise<Timed> {
     const limitMs = limitsMs[placeOf(this.one)] + (this.one.megabytes ?? 0) * limitPerMegabyteMs;
     this.transcript.note(`$ quorate ${args.join(" ")}`);
     const ended = await this.shell.quorate(args, env, limitMs);

@@ -3,7 +3,7 @@ import { Writer as KeyWriter } from "../cases/writer.ts";
 import { insist } from "../harness/etcdctl.ts";
 import type { WithEtcdctl } from "../harness/place.ts";
 import { hostedOf, quorumOf, survivorsOf, type Traits } from "./case.ts";
-import type { Complaint } from "./judge.ts";
+import type { Complaint } from "../harness/judge.ts";
 import { oldestKey } from "./writes.ts";
 
 const prefix = "writer/";
