@@ -47,8 +47,10 @@ const slowFilesPerJob = 45;
  * since its members and its polling go on.
  */
 const usual = 2 / 3;
-/** A control plane, or the quick unit tests with their two workers, leave room on two cores for one other job. */
+/** For the quick unit tests with their two workers, and for a file that keeps more than a core busy. */
 const heavy = 2 * usual;
+/** For a file that mostly waits, as for a deadline of the product. */
+const light = usual / 2;
 
 /** @returns the jobs in the order of a run. The shortest real files come last, so that no core idles at the end. */
 export function jobsOf(files: readonly string[], scripts: readonly string[], durations: Durations): Job[] {
@@ -87,12 +89,14 @@ function realJob(file: string, duration: Duration): TestJob {
     tier: tierOf(file),
     files: [file],
     hasControlPlane: hasTag(file, "control-plane"),
-    weight: weightOf(file),
+    weight: weightOf(file, duration),
     expectedSeconds: duration.wallSeconds,
   };
 }
 
-function weightOf(file: string): number {
+function weightOf(file: string, { cpuSeconds, wallSeconds }: Duration): number {
   if (hasTag(file, "alone")) return Infinity;
-  return hasTag(file, "control-plane") ? heavy : usual;
+  const cores = cpuSeconds / wallSeconds;
+  if (cores > 1.2) return heavy;
+  return cores < 0.4 ? light : usual;
 }
