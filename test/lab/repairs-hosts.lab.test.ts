@@ -2,7 +2,7 @@
 import { execFileSync } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { expect, onTestFinished, test } from "vitest";
+import { expect, onTestFailed, onTestFinished, test } from "vitest";
 import type { DoctorAnswer } from "../repairs/advice.ts";
 import { buildCluster } from "../repairs/build-cluster.ts";
 import { labOfFile } from "../repairs/fixed-cases.ts";
@@ -26,7 +26,14 @@ async function sceneOf(traits: string) {
   await buildCluster(site, one);
   const keys = await writeBeforeBackup(site, one);
   await untilServing(site);
-  const quorate = (...args: string[]) => site.shell.quorate([...args, ...site.shell.target()], {}, limitMs);
+  let lastOutput = "";
+  onTestFailed(() => console.error(lastOutput));
+
+  async function quorate(...args: string[]) {
+    const ended = await site.shell.quorate([...args, ...site.shell.target()], {}, limitMs);
+    lastOutput = said(ended);
+    return ended;
+  }
 
   async function advisedCommands() {
     const { diagnosis } = JSON.parse((await quorate("doctor", "--sample", "0.5", "--json")).stdout) as DoctorAnswer;
