@@ -11,8 +11,8 @@ test.each(["quick", "gate", "all"] as const)("each file of the set %s is in one 
   expect(files.sort()).toEqual(filesOf(set));
 });
 
-test("a file takes more room in the queue if it uses more of a core", () => {
+test("a file that mostly waits takes half the room of one that works", () => {
   const file = "test/cli/life.e2e.test.ts";
   const weightAt = (cpuSeconds: number) => jobsOf([file], [], { [file]: { wallSeconds: 100, cpuSeconds } })[0]?.weight;
-  expect([weightAt(20), weightAt(70), weightAt(140)]).toEqual([1 / 3, 2 / 3, 4 / 3]);
+  expect([weightAt(20), weightAt(70)]).toEqual([1 / 3, 2 / 3]);
 });

@@ -47,7 +47,10 @@ const slowFilesPerJob = 45;
  * since its members and its polling go on.
  */
 const usual = 2 / 3;
-/** For the quick unit tests with their two workers, and for a file that keeps more than a core busy. */
+/**
+ * For the quick unit tests with their two workers, and for a control plane. That works also while its test waits, so
+ * the cores that it leaves idle cost less than slowing it would.
+ */
 const heavy = 2 * usual;
 /** For a file that mostly waits, as for a deadline of the product. */
 const light = usual / 2;
@@ -96,7 +99,6 @@ function realJob(file: string, duration: Duration): TestJob {
 
 function weightOf(file: string, { cpuSeconds, wallSeconds }: Duration): number {
   if (hasTag(file, "alone")) return Infinity;
-  const cores = cpuSeconds / wallSeconds;
-  if (cores > 1.2) return heavy;
-  return cores < 0.4 ? light : usual;
+  if (hasTag(file, "control-plane")) return heavy;
+  return cpuSeconds < 0.4 * wallSeconds ? light : usual;
 }
