@@ -59,7 +59,11 @@ test("after all addresses have changed under TLS, recover writes the member list
   await site.loseHosts(site.members);
   await scene.replaceHosts(site.members);
   await site.whileDown(site.members, () => {
-    for (const { member, old } of disks) execFileSync("cp", ["-a", old, site.dataOf(member)]);
+    for (const { member, old } of disks) {
+      execFileSync("cp", ["-a", old, site.dataOf(member)]);
+      // A successor runs the other Debian, on which the user etcd has another ID.
+      execFileSync("chown", ["-R", `--reference=${site.dataOf(member)}`, site.dataOf(member)]);
+    }
   });
   // Peers that fail to connect for some seconds are no fault yet.
   await expect.poll(scene.advisedCommands, { timeout: 60_000 }).toContain("quorate recover");
