@@ -64,7 +64,7 @@ async function ends(code: number, ...args: readonly string[]): Promise<string> {
 
 const keys = (): string[] => ["--signing-key", join(safe, "signing-key.pem")];
 const restore = (code: number, ...more: readonly string[]): Promise<string> =>
-  ends(code, "restore", "--from", join(safe, "vault"), ...keys(), "--yes", ...more);
+  ends(code, "restore", "--vault", join(safe, "vault"), ...keys(), "--yes", ...more);
 
 /** As Kubernetes' guide does it: by an edit of the manifest. */
 async function encryptAtRest(host: LabHost): Promise<void> {
@@ -162,7 +162,7 @@ test("a host with another CA is refused, and keeps it", async () => {
 test(
   "a restore that is killed while kubeadm works, and repeated, brings the cluster back",
   async () => {
-    const args = ["restore", "--from", join(safe, "vault"), ...keys(), "--yes"];
+    const args = ["restore", "--vault", join(safe, "vault"), ...keys(), "--yes"];
     const run = operator.start(args, { PATH: `${operator.etcd}:${process.env["PATH"]}` });
     const ended = new Promise((resolve) => run.on("exit", resolve));
     const hasBegun = async (): Promise<boolean> =>
