@@ -52,7 +52,7 @@ const usual = 2 / 3;
  * the cores that it leaves idle cost less than slowing it would.
  */
 const heavy = 2 * usual;
-/** For a file that mostly waits, as for a deadline of the product. */
+/** For a file that uses even less than this of a core, since it mostly waits, as for a deadline of the product. */
 const light = usual / 2;
 
 /** @returns the jobs in the order of a run. The shortest real files come last, so that no core idles at the end. */
@@ -100,5 +100,5 @@ function realJob(file: string, duration: Duration): TestJob {
 function weightOf(file: string, { cpuSeconds, wallSeconds }: Duration): number {
   if (hasTag(file, "alone")) return Infinity;
   if (hasTag(file, "control-plane")) return heavy;
-  return cpuSeconds < 0.4 * wallSeconds ? light : usual;
+  return cpuSeconds < light * wallSeconds ? light : usual;
 }
