@@ -56,6 +56,32 @@ describe("repairFor", () => {
     expect(choiceFor({ ...evidence, access: { ...evidence.access, canRepair: true } })).toMatchObject(expected);
   });
 
+  describe("with the drop-in of a repair that was killed", () => {
+    function holding(trial: string, canRepair: boolean): ClusterEvidence {
+      const evidence = evidenceOf(trial);
+      const supervisor = { kind: "systemd", state: "stopped", hold: "/etc/zz-quorate-hold.conf", log: [] } as const;
+      const host = { state: "reached", process: { state: "absent" }, supervisor } as const;
+      const members = evidence.members.map((member) =>
+        member.api?.state === "serving" ? member : { ...member, host },
+      );
+      return { ...evidence, members, access: { ...evidence.access, canRepair } };
+    }
+
+    test.each([
+      ["one of three voters is stopped", "recover"],
+      ["a damaged database beside a quorum", "rebuild"],
+    ])("goes on where %s", (trial, kind) => {
+      const evidence = holding(trial, true);
+      expect(diagnose(evidence).findings.map(({ id }) => id)).toContain("held-by-repair");
+      expect(choiceFor(evidence)).toMatchObject({ kind });
+    });
+
+    test("advises no recovery by hand where the repairs do not reach the members", () => {
+      const { findings } = diagnose(holding("one of three voters is stopped", false));
+      expect(findings.find(({ id }) => id === "held-by-repair")?.remedies).toMatchObject([{ kind: "by-hand" }]);
+    });
+  });
+
   test("recovers while the survivor of two damaged members still names itself leader", () => {
     const evidence = evidenceOf("two damaged logs, and so no quorum");
     const members = evidence.members.map((member) =>

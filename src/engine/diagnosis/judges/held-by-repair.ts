@@ -1,7 +1,10 @@
 /** A unit still has the drop-in by which a repair keeps it from starting. */
 import { byHand, command, onlyIf, quorate } from "../../../base/errors/advice.ts";
+import type { Remedy } from "../../../base/errors/remedy.ts";
+import { hasRepairs } from "../evidence/access.ts";
 import type { ClusterEvidence, MemberEvidence } from "../evidence/cluster-evidence.ts";
 import type { Found, Judge } from "../finding.ts";
+import { triageOf } from "../members/wreck-in-evidence.ts";
 import { absence, effectIn } from "./of-observed.ts";
 
 export const heldByRepair: Judge = {
@@ -48,6 +51,14 @@ function findingOf({ name, host }: MemberEvidence, evidence: ClusterEvidence): F
     ...effectIn(evidence),
     what,
     explains: absence.map((id) => ({ id, members: [name] })),
-    remedies: [byHand`unless the repair still runs, run ${quorate("recover")}, which also removes the drop-in`],
+    remedies: [wayOn(evidence)],
   };
+}
+
+/** `doctor --fix` takes it up too, as the second run of a killed repair. One that still runs is kept by its lock. */
+function wayOn(evidence: ClusterEvidence): Remedy {
+  const goesOn =
+    hasRepairs(evidence.access) && ["start", "rebuild", "recover", "read"].includes(triageOf(evidence).kind);
+  if (goesOn) return { kind: "recover" };
+  return byHand`unless the repair still runs, run ${quorate("recover")}, which also removes the drop-in`;
 }
