@@ -1,7 +1,7 @@
 /** Lets an emergency go on with the applied file, where this machine's cluster file is older. */
 import type { AppliedFile } from "../../../adapters/records/applied-file.ts";
 import { readReplacements } from "../../../adapters/records/healing.ts";
-import { QuorateErrors } from "../../../base/errors/errors.ts";
+import { QuorateError, QuorateErrors } from "../../../base/errors/errors.ts";
 import { hasClusterFile } from "../../../cluster-file/connection.ts";
 import { parseSpec } from "../../../cluster-file/load.ts";
 import { sharesRecords } from "../../../cluster-file/local-cluster.ts";
@@ -51,10 +51,16 @@ export async function withAppliedFile(given: Context, options: RevertOptions): P
   const written = await given.readText();
   const spec = written === undefined ? undefined : await given.readSpec();
   if (spec === undefined || !hasClusterFile(spec) || !sharesRecords(spec)) return given;
-  const found = await appliedContext(given, { pulls: true });
+  const found = await appliedContext(given, { pulls: true }).catch(noneWithoutLogin);
   if (found === undefined) return given;
   given.options.warn?.(`${appliedInUseText(spec, found.takenBack)}; with --accept-revert it would use yours`);
   return found.context;
+}
+
+/** When all nodes of kubeadm are lost, a restore first makes a login from the backup. Any other job reports the lack. */
+function noneWithoutLogin(error: unknown): undefined {
+  if (error instanceof QuorateError && error.code === "E_TLS_FILE") return undefined;
+  throw error;
 }
 
 /** @returns undefined when the file is not older than a record that counts, or this machine cannot use that record */
