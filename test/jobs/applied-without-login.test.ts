@@ -7,12 +7,12 @@ import { withAppliedFile } from "../../src/jobs/run/applied/applied-context.ts";
 
 const text = "name: etcd\nhosts: kubeadm\nmembers: { a: 10.64.3.7, b: 10.64.3.8, c: 10.64.3.9 }\n";
 
-const failingWith = (error: QuorateError) =>
+const failingWith = (failure: QuorateError) =>
   ({
     options: { env: {} },
     readText: async () => text,
     readSpec: async () => parseSpec(text, { file: "cluster.yaml", cwd: "/srv", env: {} }),
-    inWorld: () => Promise.reject(error),
+    inWorld: () => Promise.reject(failure),
   }) as unknown as Context;
 
 test("a repair goes on with this machine's file when no node has a login, as after the loss of all", async () => {
