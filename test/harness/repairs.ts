@@ -77,7 +77,10 @@ export function journey<Place extends Driver>(test: ClusterTest<Place>): void {
   });
 }
 
-/** The owner raises `max-txn-ops`, and every member then takes a transaction that it refused. @param to above the present limit */
+/**
+ * The owner raises `max-txn-ops`, and every member then takes a transaction that it refused.
+ * @param to above the present limit
+ */
 export async function expectEditTakesEffect(place: WithEtcdctl & WithSettings, to: number): Promise<void> {
   const transaction = `\n${"get /none\n".repeat(to)}\n\n`;
   const answers = (): Promise<string[]> =>

@@ -1,4 +1,4 @@
-/** Judges a generated case: the outside judge, and what the case adds. Each function returns its complaint, or nothing. */
+/** Judges a generated case: the outside judge, and what the case adds. A function returns its complaint, or nothing. */
 import { keysOf, insist, type Keys } from "../harness/etcdctl.ts";
 import type { WithEtcdctl } from "../harness/place.ts";
 import { hasUsers, hostedOf, placeOf, type RepairCase } from "./case.ts";

@@ -57,7 +57,7 @@ export async function withAppliedFile(given: Context, options: RevertOptions): P
   return found.context;
 }
 
-/** When all nodes of kubeadm are lost, a restore first makes a login from the backup. Any other job reports the lack. */
+/** When all nodes of kubeadm are lost, a restore makes a login from the backup. Any other job reports the lack. */
 function noneWithoutLogin(error: unknown): undefined {
   if (error instanceof QuorateError && error.code === "E_TLS_FILE") return undefined;
   throw error;
